@@ -118,7 +118,7 @@ async function preloadScripts(): Promise<void> {
 /** Resolves once the view store has received the run's first state or a failure. */
 function waitForFirstState(store: ViewStore): Promise<void> {
   return new Promise((resolve) => {
-    const isThere = () => store.getState().runId > 0 || store.getState().failure !== undefined;
+    const isThere = () => store.getState().runId > 0 || store.getState().runError !== undefined;
     if (isThere()) return resolve();
     const stop = store.subscribe(() => {
       if (!isThere()) return;

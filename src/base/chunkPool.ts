@@ -26,7 +26,7 @@ export interface PackedChunk {
 /** A stored chunk, with its source sequence and its start index in that sequence. */
 export interface ChunkLocation {
   readonly elements: readonly unknown[];
-  readonly from: number;
+  readonly startOffset: number;
   readonly chunk: PackedChunk;
 }
 

@@ -104,21 +104,21 @@ class Packer {
   private chunk(first: unknown, elements: readonly unknown[], chunk: PackedChunk): void {
     const existing = this.locations.get(first);
     if (typeof first === "object" && existing?.chunk !== chunk)
-      this.locations.set(first, { elements, from: this.index, chunk });
+      this.locations.set(first, { elements, startOffset: this.index, chunk });
   }
 }
 
 /** True if a stored chunk's elements also appear in `otherElements`, starting at `index`. */
 function chunkMatchesAt(
-  { elements, from, chunk }: ChunkLocation,
+  { elements, startOffset, chunk }: ChunkLocation,
   otherElements: readonly unknown[],
   index: number,
 ): boolean {
   if (index + chunk.length > otherElements.length) return false;
   for (let step = 0; step < chunk.length; step += 1) {
-    const element = elements[from + step];
+    const element = elements[startOffset + step];
     if (element !== otherElements[index + step]) return false;
-    if (element === undefined && from + step in elements !== index + step in otherElements) return false;
+    if (element === undefined && startOffset + step in elements !== index + step in otherElements) return false;
   }
   return true;
 }

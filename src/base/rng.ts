@@ -13,7 +13,7 @@ export interface RngState {
 }
 
 /** The kinds of streams. The kind is part of a stream's seed, so that streams of different kinds are independent. */
-export const Stream = {
+export const StreamKind = {
   replica: 1,
   link: 2,
   client: 3,
@@ -35,8 +35,8 @@ function mixBits(value: number): number {
 }
 
 /**
- * Creates the random stream for one component of a run, such as a link. `stream` is a kind from {@link Stream}. `first`
- * and `second` identify the component, for example the two ends of a link.
+ * Creates the random stream for one component of a run, such as a link. `stream` is a kind from {@link StreamKind}.
+ * `first` and `second` identify the component, for example the two ends of a link.
  */
 export function rngStream(seed: number, stream: number, first = 0, second = 0): RngState {
   const a = mixBits(seed >>> 0);
@@ -63,13 +63,13 @@ export function nextFraction(state: RngState): number {
 }
 
 /** An integer in [0, bound). The bias, at most bound / 2^32, is below what any run could show. */
-export function nextBelow(state: RngState, bound: number): number {
+export function randomIntBelow(state: RngState, bound: number): number {
   return Math.floor(nextFraction(state) * bound);
 }
 
 /** An integer in [low, high], both included. */
 export function nextBetween(state: RngState, low: number, high: number): number {
-  return low + nextBelow(state, high - low + 1);
+  return low + randomIntBelow(state, high - low + 1);
 }
 
 /**

@@ -45,7 +45,7 @@ async function runOnAllCores(plan: DrillTable, request: DrillRequest): Promise<D
 async function main(args: readonly string[]): Promise<number> {
   const request = readDrillOptions(args);
   const clusters = buildDrillClusters(request);
-  const plan = planDrill(clusters, request.seeds);
+  const plan = planDrill(clusters, request.seedCount);
   // A program that reads stderr gets one line for each warning.
   warn(
     listWarnings(plan).map(removeControlCharacters),

@@ -58,14 +58,14 @@ export function formatExperimentHelp(name: string | undefined): string {
       footer: HELP_FOOTER,
     });
   }
-  const { subject, description, details, flags, trials, example } = chosenExperiment;
+  const { subject, description, details, flags, trialCount, example } = chosenExperiment;
   return formatHelpPage({
     usage: [call, name, subject, "[options]"].filter(Boolean).join(" "),
     description: [description, details].filter(Boolean).join("\n\n"),
     groups: [
       {
         heading: "Options",
-        options: { ...flags, ...EXPERIMENT_OPTIONS, trials: { ...EXPERIMENT_OPTIONS.trials, default: trials } },
+        options: { ...flags, ...EXPERIMENT_OPTIONS, trials: { ...EXPERIMENT_OPTIONS.trials, default: trialCount } },
       },
     ],
     example: `${call} ${name} ${example}`,
@@ -117,7 +117,7 @@ function readRun(experiment: Experiment, args: readonly string[]): ExperimentReq
   if (values.trials !== undefined && values.seeds !== undefined)
     throw new InputError("--seeds: is the same as --trials. Use only one of them.");
   const trials =
-    parseIntegerFlag(values, values.seeds === undefined ? "trials" : "seeds", 1, MAX_TRIALS) ?? experiment.trials;
+    parseIntegerFlag(values, values.seeds === undefined ? "trials" : "seeds", 1, MAX_TRIALS) ?? experiment.trialCount;
   const seed = parseDigitsFlag(values, "seed", 0, LAST_SEED) ?? 1;
   const flags: ExperimentFlags = Object.fromEntries(
     Object.keys(experiment.flags).map((name) => [name, Reflect.get(values, name)]),

@@ -6,7 +6,7 @@ import { registerLoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { lessonNames } from "../data/lessons/catalog.ts";
 import { findLessonFile } from "../data/lessons/lessonIndex.ts";
 import { findPuzzleFile, puzzleNames } from "../data/puzzles/puzzles.ts";
-import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../data/scenarios/actions/actionSchema.ts";
 import { builtInNames, builtInScenario } from "../data/scenarios/builtInScenarios.ts";
 import { decodeTextFile } from "../data/scenarios/parsing/fileText.ts";
 import type { ParsedWithWarnings } from "../data/scenarios/parsing/lenientJson.ts";
@@ -29,7 +29,7 @@ installBundledWordVectors();
 
 /** A scenario that is ready to run, with its actions as the file states them. */
 export interface FoundScenario extends Scenario {
-  readonly actions: readonly ActionFile[];
+  readonly actions: readonly EncodedAction[];
 }
 
 /** Validates the scenario `name`, a path or built-in name, without loading its vectors. */

@@ -58,7 +58,7 @@ export interface HeadlessRunResult {
   readonly state: ClusterState;
   readonly report: Report;
   /** One warning for each action that was ignored, skipped or rejected, or that had not finished at the end. */
-  readonly leftOut: readonly string[];
+  readonly actionWarnings: readonly string[];
   readonly latencies: RunLatencies;
 }
 
@@ -143,7 +143,7 @@ function measure(scenario: ScenarioRun, run: Run, extraObservers: readonly Obser
     for (const observer of extraObservers) observer.onFinish?.();
     const clusterWarnings = clusters.flatMap(({ state, lines }, shard) => {
       const rebuild = isSharded
-        ? run.sharded.state.healing.rebuilds.find((candidate) => candidate.shard === shard)
+        ? run.sharded.state.repair.rebuilds.find((candidate) => candidate.shard === shard)
         : undefined;
       const warnings = [...lines, ...listPendingChanges(state, rebuild)];
       return isSharded ? warnings.map((line) => `shard ${shardName(shard)}: ${line}`) : warnings;
@@ -153,7 +153,11 @@ function measure(scenario: ScenarioRun, run: Run, extraObservers: readonly Obser
     const machineWarnings = isSharded
       ? [...listEarlierStalls(run.sharded, stalledCount), ...listPendingMachineWork(run.sharded.state)]
       : [];
-    return { ...measured, state: first.state, leftOut: [...ignoredActions, ...machineWarnings, ...clusterWarnings] };
+    return {
+      ...measured,
+      state: first.state,
+      actionWarnings: [...ignoredActions, ...machineWarnings, ...clusterWarnings],
+    };
   };
 }
 
@@ -179,7 +183,7 @@ export function runScenario(
   listener?: RunProgressListener | undefined,
 ): HeadlessRunResult {
   const { config, commands, until, events, hash } = scenario;
-  const end: RunMoment = { at: until, events, hash };
+  const end: RunMoment = { at: until, eventCount: events, hash };
   const run = createRun({ config }, datasetByName(config.workload.dataset), REPORT_MONITORING);
   const finish = measure(scenario, run, extraObservers);
   const shouldStop = createStopHook(run, end, listener);
@@ -201,7 +205,7 @@ export async function runScenarioOverChannels(
   listener?: RunProgressListener | undefined,
 ): Promise<HeadlessRunResult> {
   const { config, commands, until, events, hash } = scenario;
-  const end: RunMoment = { at: until, events, hash };
+  const end: RunMoment = { at: until, eventCount: events, hash };
   const inputs = { modelVersion: MODEL_VERSION, config, commands };
   const dataset = datasetByName(config.workload.dataset);
   const startedRun = replay(inputs, dataset, BEFORE_EVERYTHING, createRun(inputs, dataset, REPORT_MONITORING));

@@ -58,7 +58,7 @@ export function run(scenario: Scenario, choices: RunChoices = {}): Run {
   const file = unwrap(checkScenario(scenario));
   const inputs = unwrap(compileScenario(file, { seed: validateSeed(choices), until: parseUntil(choices) }));
   installFastestKernel();
-  const { report, leftOut } = runScenario(inputs);
+  const { report, actionWarnings } = runScenario(inputs);
   let lines: Pick<Run, "trace" | "history"> | undefined;
   const recorded = () => {
     if (lines !== undefined) return lines;
@@ -74,7 +74,7 @@ export function run(scenario: Scenario, choices: RunChoices = {}): Run {
   };
   return {
     report,
-    warnings: [...(textWarnings.get(scenario) ?? []), ...inputs.warnings, ...leftOut],
+    warnings: [...(textWarnings.get(scenario) ?? []), ...inputs.warnings, ...actionWarnings],
     get trace() {
       return recorded().trace;
     },

@@ -36,7 +36,7 @@ interface QuorumStatus {
 /** The quorum as the replica `id` sees it. During joint consensus, the weaker of its two sets of voters counts. */
 function measureQuorumFrom(state: ClusterState, id: ReplicaId | undefined): QuorumStatus {
   const reachable = id === undefined ? [] : filterReachable(state, id, listRunningReplicas(state));
-  const members = (id && state.members[slotOf(id)]?.status.members) ?? committedMembers(state);
+  const members = (id && state.replicas[slotOf(id)]?.status.members) ?? committedMembers(state);
   const { electorate, needed, count } = tallyQuorum(
     quorumRulesOf(state.config.cluster, members).membershipQuorum(),
     reachable,
@@ -47,7 +47,7 @@ function measureQuorumFrom(state: ClusterState, id: ReplicaId | undefined): Quor
 function measureQuorum(state: ClusterState): QuorumStatus {
   const leader = liveLeader(state);
   if (leader !== undefined) return measureQuorumFrom(state, leader.id);
-  const runningVoters = committedMembers(state).voters.filter((id) => state.members[slotOf(id)]?.alive);
+  const runningVoters = committedMembers(state).voters.filter((id) => state.replicas[slotOf(id)]?.alive);
   const views = runningVoters.map((id) => measureQuorumFrom(state, id));
   return views.toSorted((a, b) => b.availableVoters - a.availableVoters)[0] ?? measureQuorumFrom(state, undefined);
 }
@@ -120,7 +120,7 @@ function explainControllerWait(state: ClusterState, { needed, availableVoters }:
 }
 
 /** The warning for a shard that has no majority because the replica that healing made a voter has failed. */
-function describeStalledHealing(quorum: QuorumStatus, { replica, from, to }: Rebuild): string | undefined {
+function describeStalledRepair(quorum: QuorumStatus, { replica, from, to }: Rebuild): string | undefined {
   const { voters, needed, availableVoters, reachable } = quorum;
   const isNewVoterAway = voters.includes(replica) && !reachable.includes(replica);
   const hadMajority = isMajorityOf([voters.filter((id) => id !== replica)], reachable);
@@ -135,12 +135,12 @@ function describeStalledHealing(quorum: QuorumStatus, { replica, from, to }: Reb
 
 /** A warning for the `stalledCount` rebuilds that {@link listPendingChanges} no longer finds at the end. */
 export function listEarlierStalls({ state, clusters }: ShardedWorld, stalledCount: number): readonly string[] {
-  const ongoingStalls = state.healing.rebuilds.filter((rebuild) => {
+  const ongoingStalls = state.repair.rebuilds.filter((rebuild) => {
     const cluster = clusters[rebuild.shard];
     return (
       cluster !== undefined &&
       cluster.controller === undefined &&
-      describeStalledHealing(measureQuorum(cluster), rebuild) !== undefined
+      describeStalledRepair(measureQuorum(cluster), rebuild) !== undefined
     );
   });
   const earlierStallCount = stalledCount - ongoingStalls.length;
@@ -155,7 +155,7 @@ export function listPendingChanges(state: ClusterState, rebuild: Rebuild | undef
   if (state.group === undefined) return [];
   const quorum = measureQuorum(state);
   const hasController = state.controller !== undefined;
-  const stallText = rebuild === undefined || hasController ? undefined : describeStalledHealing(quorum, rebuild);
+  const stallText = rebuild === undefined || hasController ? undefined : describeStalledRepair(quorum, rebuild);
   if (stallText !== undefined) return [stallText];
   const numbers = hasController
     ? ""

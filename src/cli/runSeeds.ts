@@ -69,10 +69,12 @@ function combineEvaluations(judgements: readonly ReportEvaluation[]): ReportEval
   return { exitCode, reasons: judgements.flatMap(({ reasons }) => reasons) };
 }
 
-/** Runs a scenario with its own seed and, if `seeds` is given, the seeds after it. `observers` observe every run. */
+/**
+ * Runs a scenario with its own seed and, if `seedCount` is given, the seeds after it. `observers` observe every run.
+ */
 export async function runSeeds(
   baseScenario: Scenario,
-  { seeds, host }: Pick<SimOptions, "seeds" | "host">,
+  { seedCount, host }: Pick<SimOptions, "seedCount" | "host">,
   observers: readonly Observer[],
 ): Promise<SeedResults> {
   const run = host === "channel" ? runScenarioOverChannels : runScenario;
@@ -82,10 +84,10 @@ export async function runSeeds(
   const warnings: string[] = [];
   const puzzleResults: string[] = [];
   const end = toSeconds(baseScenario.until);
-  for (let index = 0; index < (seeds ?? 1); index += 1) {
+  for (let index = 0; index < (seedCount ?? 1); index += 1) {
     const scenario = { ...baseScenario, config: { ...baseScenario.config, seed: baseScenario.config.seed + index } };
-    const runLabel = seeds === undefined ? "" : `Run ${index + 1} of ${seeds}: `;
-    const { report, leftOut } = await run(scenario, observers, (now) =>
+    const runLabel = seedCount === undefined ? "" : `Run ${index + 1} of ${seedCount}: `;
+    const { report, actionWarnings } = await run(scenario, observers, (now) =>
       progress.update(() => `${runLabel}${Math.floor(toSeconds(now))} of ${end} seconds simulated`),
     );
     reports.push(report);
@@ -95,11 +97,12 @@ export async function runSeeds(
       puzzle,
     ]);
     const prefixWithSeed = (lines: readonly string[]) =>
-      seeds === undefined ? lines : lines.map((line) => `seed ${report.seed}: ${line}`);
+      seedCount === undefined ? lines : lines.map((line) => `seed ${report.seed}: ${line}`);
     judgements.push({ exitCode, reasons: prefixWithSeed(reasons) });
     puzzleResults.push(...prefixWithSeed(puzzle.reasons));
-    const shownWarnings = leftOut.length <= MAX_WARNINGS ? leftOut : leftOut.slice(0, MAX_WARNINGS);
-    const hiddenCount = leftOut.length - shownWarnings.length;
+    const shownWarnings =
+      actionWarnings.length <= MAX_WARNINGS ? actionWarnings : actionWarnings.slice(0, MAX_WARNINGS);
+    const hiddenCount = actionWarnings.length - shownWarnings.length;
     const lines = [
       ...shownWarnings,
       ...(hiddenCount === 0

@@ -2,7 +2,7 @@
 import { dirname, join, resolve } from "node:path";
 import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { readDataFile } from "../data/importing/dataFile.ts";
-import { pickFileChoices } from "../data/importing/fileChoices.ts";
+import { pickParseOptions } from "../data/importing/fileChoices.ts";
 import { readImportFile } from "../data/importing/importFile.ts";
 import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/importing/savedVectors.ts";
 import {
@@ -48,7 +48,10 @@ function findSavedCopy(required: RequiredDataset, folders: readonly string[]): S
 }
 
 async function readVectorData(required: RequiredDataset, path: string, bytes: Uint8Array): Promise<ScenarioData> {
-  const readResult = await readDataFile(path, bytes, { ...pickFileChoices(required), expectedDigest: required.digest });
+  const readResult = await readDataFile(path, bytes, {
+    ...pickParseOptions(required),
+    expectedDigest: required.digest,
+  });
   if (!readResult.ok) {
     const { message, hasTexts } = readResult.problem;
     throw new InputError(hasTexts ? `${message} To embed the file's texts, add ${EMBEDDER_ADVICE}` : message);
@@ -92,7 +95,7 @@ async function readNamedFile(required: RequiredDataset, path: string): Promise<S
   const bytes = tryReadFile(path);
   if (typeof bytes === "string") throw new InputError(bytes);
   if (required.embedder === undefined) return readVectorData(required, path, bytes);
-  const readResult = await readImportFile(path, bytes, pickFileChoices(required));
+  const readResult = await readImportFile(path, bytes, pickParseOptions(required));
   if (!readResult.ok) throw new InputError(readResult.problem.message);
   const table =
     "textFile" in readResult ? await embedOnce(required, readResult.textFile, required.embedder) : readResult.table;

@@ -7,7 +7,7 @@ import { readImportFile } from "../data/importing/importFile.ts";
 import type { ReadProblem, VectorReadOptions } from "../data/readers/vectorTable.ts";
 import { suggestWord } from "../data/scenarios/validation/didYouMean.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
-import type { FileChoices } from "../model/protocol/dataset.ts";
+import type { ParseOptions } from "../model/protocol/dataset.ts";
 import { printNotes } from "./embedTexts.ts";
 import { InputError, warn } from "./exit.ts";
 import { tryReadFile } from "./readFile.ts";
@@ -16,8 +16,8 @@ import { tryReadFile } from "./readFile.ts";
 export interface SearchFile {
   readonly path: string;
   read(options: VectorReadOptions & DataFileOptions): Promise<ImportResult>;
-  readVectors(choices: FileChoices): Promise<DataFileResult>;
-  readQueryVectors(choices: FileChoices, dimension: number | undefined): Promise<DataFileResult>;
+  readVectors(parseOptions: ParseOptions): Promise<DataFileResult>;
+  readQueryVectors(parseOptions: ParseOptions, dimension: number | undefined): Promise<DataFileResult>;
 }
 
 export function openSearchFile(path: string): SearchFile {
@@ -34,7 +34,7 @@ export function openSearchFile(path: string): SearchFile {
       const message = `The file has texts but no vectors. To embed them, use --embedder ${queryEmbedder} instead of --query-embedder.`;
       return { ok: false, problem: { message } };
     },
-    readVectors: (choices) => readDataFile(path, bytes, choices),
+    readVectors: (parseOptions) => readDataFile(path, bytes, parseOptions),
     // Each query needs an answer, so the options that omit rows do not apply.
     async readQueryVectors({ idColumn, vectorColumns, separator, encoding }, dimension) {
       const options = { idColumn, vectorColumns, separator, encoding, dimension, queries: true };
@@ -73,7 +73,7 @@ function describeProblem(problem: ReadProblem): string {
 }
 
 /** Prints how the file was read, or throws its problem. */
-export function acceptVectors({ path }: SearchFile, readResult: DataFileResult): LoadedTable {
+export function unwrapVectors({ path }: SearchFile, readResult: DataFileResult): LoadedTable {
   if (!readResult.ok) throw new InputError(`${path}: ${describeProblem(readResult.problem)}`);
   const { table, columnSummary, notes = [], doubt } = readResult;
   printNotes(path, [columnSummary, ...notes]);
@@ -86,8 +86,8 @@ export function acceptVectors({ path }: SearchFile, readResult: DataFileResult):
   return table;
 }
 
-export function acceptFile(file: SearchFile, readResult: ImportResult): LoadedTable | TextFile {
-  if (!("textFile" in readResult)) return acceptVectors(file, readResult);
+export function unwrapImport(file: SearchFile, readResult: ImportResult): LoadedTable | TextFile {
+  if (!("textFile" in readResult)) return unwrapVectors(file, readResult);
   printNotes(file.path, [readResult.textFile.columnSummary, ...readResult.textFile.notes]);
   return readResult.textFile;
 }

@@ -1,8 +1,8 @@
 /** Reads the command line of `npm run search`. */
 
-import { pickFileChoices } from "../data/importing/fileChoices.ts";
+import { pickParseOptions } from "../data/importing/fileChoices.ts";
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
-import type { EmbedderName, FileChoices, RowSample } from "../model/protocol/dataset.ts";
+import type { EmbedderName, ParseOptions, RowSample } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
 import { invalidFlagError, parseDigitsFlag } from "./flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, readArguments, SEE_HELP_SUFFIX } from "./help.ts";
@@ -13,7 +13,7 @@ export interface SearchOptions {
   readonly k: number;
   readonly isJson: boolean;
   /** How to parse the data file and, where applicable, the query file. */
-  readonly choices: FileChoices;
+  readonly parseOptions: ParseOptions;
 }
 
 const DEFAULT_K = 10;
@@ -118,7 +118,7 @@ export function readSearchOptions(args: readonly string[]): SearchOptions {
       `Unexpected argument ${JSON.stringify(positionals[0])}. Put quotes around a value with spaces, as in --query "two words".`,
     );
   const k = parseDigitsFlag(values, "k", 1, MAX_ROWS) ?? DEFAULT_K;
-  const choices = pickFileChoices({
+  const parseOptions = pickParseOptions({
     idColumn: values["id-column"],
     vectorColumns: values["vector-columns"],
     textColumn: values["text-column"],
@@ -129,5 +129,5 @@ export function readSearchOptions(args: readonly string[]): SearchOptions {
     sample: parseSample(values.sample),
     leavesOutNonFinite: values["leave-out-non-finite"],
   });
-  return { file, queries, k, isJson: json, choices };
+  return { file, queries, k, isJson: json, parseOptions };
 }

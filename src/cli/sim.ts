@@ -94,9 +94,9 @@ async function main(args: readonly string[]): Promise<number> {
   const scenarioResult = await findScenario(options.scenario, options);
   if (!scenarioResult.ok) return reportProblem(scenarioResult.problem);
   if (options.validatesScenes) return await printLessonValidation(options, scenarioResult.value);
-  const { seeds = 1 } = options;
+  const { seedCount = 1 } = options;
   const seedsLeft = LAST_SEED - scenarioResult.value.config.seed + 1;
-  if (seeds > seedsLeft)
+  if (seedCount > seedsLeft)
     return reportProblem(
       `--seeds: must be at most ${seedsLeft}, because the largest seed is ${LAST_SEED}. Start from a lower --seed.`,
     );
@@ -118,7 +118,7 @@ async function main(args: readonly string[]): Promise<number> {
   const text =
     options.format === "text"
       ? formatSimSummary(basename(options.scenario), scenarioResult.value, results)
-      : `${JSON.stringify(options.seeds === undefined ? reports[0] : reports, undefined, 2)}\n`;
+      : `${JSON.stringify(options.seedCount === undefined ? reports[0] : reports, undefined, 2)}\n`;
   writeReport(options.report, text);
   // The summary already explains the exit code, so the same screen does not need the reasons again.
   const isOnScreen =

@@ -18,7 +18,7 @@ export interface SimOptions {
   readonly scenario: string;
   readonly seed: number | undefined;
   /** Number of runs with consecutive seeds; undefined for one run, with a single report instead of a list. */
-  readonly seeds: number | undefined;
+  readonly seedCount: number | undefined;
   readonly until: Micros | undefined;
   readonly host: (typeof HOSTS)[number];
   readonly trace: string | undefined;
@@ -124,9 +124,9 @@ export function readSimOptions(args: readonly string[], isTerminal: boolean = fa
   if (extraArgument !== undefined)
     throw new InputError(`Unexpected argument ${JSON.stringify(extraArgument)}: sim runs one scenario at a time.`);
   const seed = parseDigitsFlag(values, "seed", 0, LAST_SEED);
-  const seeds = parseDigitsFlag(values, "seeds", 1, MAX_SEED_COUNT);
+  const seedCount = parseDigitsFlag(values, "seeds", 1, MAX_SEED_COUNT);
   const singleRunOption =
-    seeds === undefined ? undefined : SINGLE_RUN_OPTIONS.find((name) => values[name] !== undefined);
+    seedCount === undefined ? undefined : SINGLE_RUN_OPTIONS.find((name) => values[name] !== undefined);
   if (singleRunOption !== undefined)
     throw new InputError(`--${singleRunOption} cannot be used with --seeds. Choose a single run with --seed N.`);
   const until = parseDurationFlag(values, "until");
@@ -137,5 +137,5 @@ export function readSimOptions(args: readonly string[], isTerminal: boolean = fa
     throw new InputError(`--${unusedOption} cannot be used with --scenes, which tests a lesson and writes no report.`);
   const format =
     parseChoiceFlag(values, "format", FORMATS) ?? (isTerminal && values.report === undefined ? "text" : "json");
-  return { scenario, seed, seeds, until, host, trace, history, report, format, validatesScenes: scenes };
+  return { scenario, seed, seedCount, until, host, trace, history, report, format, validatesScenes: scenes };
 }

@@ -42,10 +42,10 @@ export function createTraceObserver(sink: LineSink): Observer {
   };
 }
 
-function answerFields({ client, askedAt, outcome, neighbours, missing, recall, parts }: MergedAnswer): object {
+function answerFields({ client, startedAt, outcome, neighbours, missing, recall, parts }: MergedAnswer): object {
   return {
     replica: nameOf(client),
-    askedAt,
+    askedAt: startedAt,
     outcome,
     recall,
     neighbours: neighbours.map(({ id, score, shard, fault }) => ({ id, score, shard: shardName(shard), fault })),

@@ -20,10 +20,10 @@ function describeReading(requirement: Requirement, reading: number | undefined):
 
 function describeOutcome(
   { goal, moves: allowedMoves }: PuzzleRules,
-  { readings, moves, ruleViolation, isSolved }: PuzzleOutcome,
+  { readings, moveCount, ruleViolation, isSolved }: PuzzleOutcome,
 ) {
   const numbers = goal.map((requirement, index) => describeReading(requirement, readings.at(-1)?.values[index]));
-  const movesText = `${moves} of ${allowedMoves} ${allowedMoves === 1 ? "move" : "moves"}`;
+  const movesText = `${moveCount} of ${allowedMoves} ${allowedMoves === 1 ? "move" : "moves"}`;
   const sentence = `The goal is ${isSolved ? "" : "not "}reached with ${movesText}: ${numbers.join("; ")}.`;
   return [sentence, readings.at(-1)?.uncheckedReason, ruleViolation].filter(Boolean).join(" ");
 }

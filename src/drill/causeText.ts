@@ -57,7 +57,7 @@ function findBlamed(
     of: subject,
     path,
     names: preset
-      ? rows.filter((row) => row.options.includes(path)).map(({ name }) => name)
+      ? rows.filter((row) => row.optionPaths.includes(path)).map(({ name }) => name)
       : [shortenOptionPath(path)],
   }));
   return [namedOptions.find(({ names }) => names.length > 0) ?? namedOptions[0] ?? []].flat();
@@ -129,9 +129,9 @@ function explainLostItems({ initialItems: { lost, total } }: FailureTrial): read
 function joinPhases(phases: readonly LabelledPhase[]): readonly LabelledPhase[] {
   const joinedPhases: LabelledPhase[] = [];
   for (const phase of phases) {
-    const previous = joinedPhases.at(-1)?.kind === phase.kind ? joinedPhases.pop() : undefined;
+    const last = joinedPhases.at(-1)?.kind === phase.kind ? joinedPhases.pop() : undefined;
     joinedPhases.push(
-      previous ? { ...previous, to: phase.to, seconds: Number((previous.seconds + phase.seconds).toFixed(6)) } : phase,
+      last ? { ...last, to: phase.to, seconds: Number((last.seconds + phase.seconds).toFixed(6)) } : phase,
     );
   }
   return joinedPhases;
@@ -174,13 +174,13 @@ export function explainTrial(trial: FailureTrial, column: DrillColumn): TrialExp
       label: PHASE_WORDING[phase.kind](context).label,
     })),
   );
-  const previous = phases.at(-1);
+  const last = phases.at(-1);
   return {
     cause: sentences.map(({ text }) => `${capitalize(text)}.`).join(" ") || undefined,
     blamed: sentences.flatMap(({ blamed }) => blamed),
     phases:
-      trial.recovery === "never" && previous
-        ? phases.with(-1, { ...previous, label: `${previous.label}, until the run ended` })
+      trial.recovery === "never" && last
+        ? phases.with(-1, { ...last, label: `${last.label}, until the run ended` })
         : phases,
     losses: trial.losses.map((loss) => ({ ...loss, label: LOSS_WORDING[loss.kind].label })),
   };

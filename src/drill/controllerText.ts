@@ -22,8 +22,10 @@ function describeSite(config: RunConfig, { address, zone }: ControllerMember): s
 
 /** What is assumed of machines that are in no zone; undefined without zones. */
 function describeZoneOutage(config: RunConfig): string | undefined {
-  const zones = listFailureDomains(config).length;
-  return zones === 0 ? undefined : `to survive a zone outage${zones < 3 ? ", which takes a third location" : ""}`;
+  const zoneCount = listFailureDomains(config).length;
+  return zoneCount === 0
+    ? undefined
+    : `to survive a zone outage${zoneCount < 3 ? ", which takes a third location" : ""}`;
 }
 
 function describeSeparate(config: RunConfig, region: string | undefined): string {

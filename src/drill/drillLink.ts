@@ -4,7 +4,7 @@ import { FAILURE_IDS, type FailureId } from "../data/databases/failures.ts";
 import { packFragment, unpackFragment } from "../data/link/fragment.ts";
 import { eraOfModel } from "../data/scenarios/config/legacyDefaults.ts";
 import {
-  flag,
+  booleanSchema,
   integerWithin,
   listSchema,
   nonEmptyString,
@@ -37,7 +37,7 @@ const section = z.optional(z.unknown());
 const cluster = strictRecord({
   name: nonEmptyString.check(z.maxLength(MAX_NAME_LENGTH, `must have at most ${MAX_NAME_LENGTH} characters`)),
   setup: strictRecord({ cluster: section, shards: section, network: section, workload: section }),
-  search: z.optional(strictRecord({ includesDiskLoss: flag })),
+  search: z.optional(strictRecord({ includesDiskLoss: booleanSchema })),
   selected: z.optional(oneOf(FAILURE_IDS)),
 });
 

@@ -19,11 +19,11 @@ import {
   allowsUncleanElection,
   electionTimeoutOf,
   forwardsSearches,
-  healingTime,
   metadataOf,
+  repairDelayOf,
   replicasToAcknowledge,
   restartTimeOf,
-  silenceLimitOf,
+  silenceTimeoutOf,
 } from "../model/protocol/config/effectiveConfig.ts";
 import { findFailoverTime } from "../model/protocol/replication/failoverTime.ts";
 
@@ -35,7 +35,7 @@ const FAULT_LENGTH_STEP = seconds(10);
 /** Split votes and clients' retries can outlast a short fault, but are negligible beside a longer one. */
 const MAX_EXTENSION_FOR_RETRIES = seconds(40);
 /** A longer `healAfter` is the usual way to turn healing off. */
-const MAX_AWAITED_HEALING = seconds(300);
+const MAX_AWAITED_REPAIR = seconds(300);
 /** The longest extra wait for a slow recovery, before the drill concludes that there is none. */
 export const MAX_AWAITED_RECOVERY = seconds(300);
 /** A short absence misses this share of `maxFailoverLag`, which leaves room for writes in flight and for bursts. */
@@ -88,7 +88,7 @@ export function chooseQuickRestartTime({ cluster }: RunConfig): Micros {
   const election = electionTimeoutOf(cluster);
   const restartTime = maxTime(QUICK_RESTART_TIME, restartTimeOf(cluster));
   const margin = controller
-    ? silenceLimitOf(controller) - controller.pingInterval
+    ? silenceTimeoutOf(controller) - controller.pingInterval
     : election && election.min - heartbeatInterval;
   // Without a leader, there is no failover to forestall.
   return margin === undefined ? restartTime : minTime(restartTime, roundUp(Math.max(1, margin / 2), millis(1)));
@@ -101,14 +101,14 @@ export function chooseBothDownTime({ cluster }: RunConfig): Micros {
 
 /** How long to keep a fault in a second run, in case the cluster was merely slow to recover from it in the first. */
 export function chooseExtendedLength(config: RunConfig, faultLength: Micros): Micros {
-  const healAfter = healingTime(config) ?? NEVER;
-  const healingLength = healAfter <= MAX_AWAITED_HEALING ? roundUp(healAfter + faultLength, FAULT_LENGTH_STEP) : ZERO;
+  const repairDelay = repairDelayOf(config) ?? NEVER;
+  const repairLength = repairDelay <= MAX_AWAITED_REPAIR ? roundUp(repairDelay + faultLength, FAULT_LENGTH_STEP) : ZERO;
   const { cluster, workload } = config;
   // Without a leader, a client may wait for each silent replica in turn.
   const afterTimeouts = hasLeader(cluster)
     ? ZERO
     : minTime(roundUp(2 * cluster.replicaCount * workload.clientTimeout, FAULT_LENGTH_STEP), MAX_AWAITED_RECOVERY);
-  return maxTime(minTime(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), maxTime(healingLength, afterTimeouts));
+  return maxTime(minTime(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), maxTime(repairLength, afterTimeouts));
 }
 
 /** A fault after which a replica without a leader has stopped answering. The usual length outlasts every other timeout. */

@@ -5,7 +5,7 @@ import { formatList, plural } from "../base/formatText.ts";
 import { nameOf } from "../base/ids.ts";
 import { type Micros, micros, seconds, toSeconds } from "../base/units.ts";
 import type { Hazard } from "../data/comparison/dataLossRisk.ts";
-import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../data/scenarios/actions/actionSchema.ts";
 import type { Run } from "../model/cluster/run.ts";
 import { addObserver } from "../model/observers/combineObservers.ts";
 import { hasLeader } from "../model/protocol/config/clusterTraits.ts";
@@ -32,7 +32,7 @@ import type { ScriptedRun } from "./scriptedRun.ts";
 export interface PlayedFailure {
   readonly about: string;
   /** The actions that end the failure. */
-  readonly repair: readonly ActionFile[];
+  readonly repair: readonly EncodedAction[];
   /** The ways in which the failure endangered acknowledged writes. */
   readonly hazards: readonly Hazard[];
   readonly isolatedClients?: readonly string[];
@@ -172,10 +172,10 @@ export const crashZone: FailureScript = (script, options) => {
   const sites = typeof cluster.controller?.members === "object" ? cluster.controller.members : [];
   const members = sites.flatMap((site, index) => ("zone" in site && site.zone === zone ? [{ member: index + 1 }] : []));
   const controllerTargets = shards === undefined ? [...(hitsController ? [{}] : []), ...members] : [];
-  script.act(...aims.map((selector): ActionFile => ({ do: "crash", ...selector, silent: true })));
-  script.act(...controllerTargets.map((selector): ActionFile => ({ do: "crashController", ...selector })));
+  script.act(...aims.map((selector): EncodedAction => ({ do: "crash", ...selector, silent: true })));
+  script.act(...controllerTargets.map((selector): EncodedAction => ({ do: "crashController", ...selector })));
   script.wait(options.faultLength);
-  const repair = aims.map((selector): ActionFile => ({ do: "restart", ...selector }));
+  const repair = aims.map((selector): EncodedAction => ({ do: "restart", ...selector }));
   const victims = [
     ...(shards === undefined ? replicas : ["its machines"]),
     ...(hitsController ? ["the controller"] : []),
@@ -183,7 +183,10 @@ export const crashZone: FailureScript = (script, options) => {
   ];
   return {
     about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(options.faultLength)}.`,
-    repair: [...repair, ...controllerTargets.map((selector): ActionFile => ({ do: "restartController", ...selector }))],
+    repair: [
+      ...repair,
+      ...controllerTargets.map((selector): EncodedAction => ({ do: "restartController", ...selector })),
+    ],
     hazards: ["failover", "restart"],
     isolatedClients: listClientsInZone(script.config, zone),
   };

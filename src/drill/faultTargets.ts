@@ -2,7 +2,7 @@
 
 import { assertDefined } from "../base/assert.ts";
 import { clientIds, homeReplicaOf, nameOf, replicaIds, slotOf } from "../base/ids.ts";
-import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../data/scenarios/actions/actionSchema.ts";
 import { committedMembers } from "../model/cluster/membership.ts";
 import type { Run } from "../model/cluster/run.ts";
 import { liveLeader } from "../model/cluster/world.ts";
@@ -137,7 +137,7 @@ export function findClientBeside(config: RunConfig, member: string): string {
 }
 
 /** Separates `members` and `client` from all other members and clients, and from the controller. */
-export function createIsolation(config: RunConfig, members: readonly string[], client: string): ActionFile {
+export function createIsolation(config: RunConfig, members: readonly string[], client: string): EncodedAction {
   const isolatedNames = [...members, client];
   const isSeparate = hasController(config.cluster) && listMemberMachines(config).length === 0;
   const leavesOnlyController = isSeparate && members.length === memberCount(config);

@@ -6,7 +6,7 @@ import { assertDefined } from "../base/assert.ts";
 import { addTime, type Micros, micros, seconds, ZERO } from "../base/units.ts";
 import { datasetByName } from "../data/datasets/dataset.ts";
 import { serializeDuration } from "../data/formats/duration.ts";
-import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../data/scenarios/actions/actionSchema.ts";
 import { compileScenario } from "../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../data/scenarios/schema.ts";
 import type { Run } from "../model/cluster/run.ts";
@@ -33,7 +33,7 @@ export class ScriptedRun {
   readonly config: RunConfig;
   readonly run: Run;
   readonly #file: ScenarioFile;
-  readonly #actions: ActionFile[] = [];
+  readonly #actions: EncodedAction[] = [];
   #now = ZERO;
   #routine: { at: Micros; readonly interval: Micros; readonly work: () => void } | undefined;
 
@@ -81,7 +81,7 @@ export class ScriptedRun {
   }
 
   /** Adds actions at the current time, and carries them out. They must not use `for` or `every`. */
-  act(...actions: readonly ActionFile[]): void {
+  act(...actions: readonly EncodedAction[]): void {
     const at = serializeDuration(this.#now);
     this.#actions.push(...actions.map((action) => ({ at, ...action })));
     const compiled = compileScenario(

@@ -3,7 +3,7 @@
 import { assertDefined } from "../base/assert.ts";
 import { capitalize, formatList } from "../base/formatText.ts";
 import { addTime, type Micros, millis, minTime, timeBetween, toSeconds, ZERO } from "../base/units.ts";
-import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../data/scenarios/actions/actionSchema.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 import { restartTimeOf } from "../model/protocol/config/effectiveConfig.ts";
 import { measureClients } from "../model/report/clientMeter.ts";
@@ -19,7 +19,7 @@ const SEED = 1;
 const FIRST_STEP_AT = millis(3_100);
 
 interface PlannedStep {
-  readonly action: ActionFile;
+  readonly action: EncodedAction;
   readonly phrase: string;
 }
 

@@ -64,7 +64,7 @@ function readComparable(setups: readonly ClusterSetup[], preset: Preset | undefi
   const groups = (preset?.database.settings.groups ?? []).filter(
     (group) =>
       clusters.every(({ config }) => describesExactly(group, config)) &&
-      !listRows(group).some(({ options }) => options.some((path) => UNLISTED_OPTIONS.test(path))),
+      !listRows(group).some(({ optionPaths }) => optionPaths.some((path) => UNLISTED_OPTIONS.test(path))),
   );
   const coveredOptions: readonly string[] = clusters.flatMap(({ config }) =>
     groups.flatMap((group) => listMappedOptions(group, config)),

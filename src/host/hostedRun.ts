@@ -9,7 +9,7 @@ import { type HashText, hashText } from "../base/hash.ts";
 import type { ReplicaId } from "../base/ids.ts";
 import { addTime, type Micros, minTime, NEVER, seconds } from "../base/units.ts";
 import { applyCommand, applyScheduledFault } from "../model/cluster/applyCommand.ts";
-import { memberOf } from "../model/cluster/applyEffects.ts";
+import { replicaRecordOf } from "../model/cluster/applyEffects.ts";
 import { toRecordedCommand, validateUserCommand } from "../model/cluster/commandTargets.ts";
 import {
   advanceIndexes,
@@ -273,7 +273,7 @@ export class HostedRun extends ClusterPosition {
   }
 
   /** Progress of the indexes that the run waits for; undefined while it waits for none. */
-  get indexing(): IndexProgress | undefined {
+  get indexProgress(): IndexProgress | undefined {
     const localRun = this.#localRun;
     if (localRun !== undefined) return needsIndexes(localRun) ? indexesProgress(localRun) : undefined;
     if (this.#indexProgress.size === 0) return undefined;
@@ -387,9 +387,9 @@ export class HostedRun extends ClusterPosition {
   }
 
   async #start(id: ReplicaId): Promise<void> {
-    const member = memberOf(this.state, id);
+    const replica = replicaRecordOf(this.state, id);
     const startParams = prepareReplicaStart(this.state, id);
-    setStatus(member, await this.#host.start(startParams, this.state.config.cluster, member.disk));
+    setStatus(replica, await this.#host.start(startParams, this.state.config.cluster, replica.disk));
     await this.#trackIndexProgress(id);
   }
 }

@@ -77,7 +77,7 @@ export class IndexPrebuilder {
    * Chooses the index progress to display: a replay's, then a pending command's, then the run's. Only the first two can
    * be cancelled.
    */
-  indexing(
+  indexProgress(
     replayProgress: IndexProgress | undefined,
     runProgress: IndexProgress | undefined,
   ): IndexBuildProgress | undefined {

@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../base/ids.ts";
 import type { CatalogueItem } from "../model/client/workload.ts";
 import type { ClusterView } from "../model/cluster/observer.ts";
-import type { Member } from "../model/cluster/world.ts";
+import type { ReplicaRecord } from "../model/cluster/world.ts";
 import { pickProbeQueries } from "../model/observers/search/recallProbe.ts";
 import type { Embedding } from "../model/protocol/item.ts";
 import type { DivergentQuery, IndexReport } from "../model/protocol/search/indexReports.ts";
@@ -21,7 +21,7 @@ interface CachedEvaluation {
 const cache = new WeakMap<AnyHostedRun, Map<ReplicaId, CachedEvaluation>>();
 
 /** Returns a key that changes whenever the replica's search results could change. */
-function buildCacheKey({ config }: ClusterView, { incarnation, status }: Member): string {
+function buildCacheKey({ config }: ClusterView, { incarnation, status }: ReplicaRecord): string {
   const { searchableIndex, digest } = status.refresh ?? { searchableIndex: status.lastApplied, digest: status.digest };
   const { searchIndex } = config.cluster;
   const isRebuilding = status.indexRebuild !== undefined;
@@ -29,29 +29,33 @@ function buildCacheKey({ config }: ClusterView, { incarnation, status }: Member)
 }
 
 /** True while the replica has inputs to process. One may be a new setting, which the cache key already has. */
-function mayLackSetting({ queue }: ClusterView, { id, status }: Member): boolean {
+function mayLackSetting({ queue }: ClusterView, { id, status }: ReplicaRecord): boolean {
   return status.inboxDepth > 0 || queue.unordered().some(({ kind, to }) => kind === "replica" && to === id);
 }
 
 /** Evaluates one replica's index, using the cached result if it is still valid. */
-async function evaluateReplica(run: AnyHostedRun, member: Member, question: IndexQueries): Promise<IndexEvaluation> {
+async function evaluateReplica(
+  run: AnyHostedRun,
+  replica: ReplicaRecord,
+  question: IndexQueries,
+): Promise<IndexEvaluation> {
   const runCache = cache.get(run) ?? new Map<ReplicaId, CachedEvaluation>();
   cache.set(run, runCache);
-  const cacheKey = buildCacheKey(run.state, member);
-  const cached = runCache.get(member.id);
+  const cacheKey = buildCacheKey(run.state, replica);
+  const cached = runCache.get(replica.id);
   if (cached?.cacheKey === cacheKey) return cached.evaluation;
-  const evaluation = await run.query(member.id, "examine", question, run.isExact);
-  if (!mayLackSetting(run.state, member)) runCache.set(member.id, { cacheKey, evaluation });
+  const evaluation = await run.query(replica.id, "examine", question, run.isExact);
+  if (!mayLackSetting(run.state, replica)) runCache.set(replica.id, { cacheKey, evaluation });
   return evaluation;
 }
 
 /** The largest group of running replicas with equal searchable items; of several such groups, the first. */
-function findLargestConvergedGroup(members: readonly Member[]): readonly Member[] {
-  const groups = new Map<string, Member[]>();
-  for (const member of members) {
-    const { low, high } = (member.status.refresh ?? member.status).digest;
+function findLargestConvergedGroup(replicas: readonly ReplicaRecord[]): readonly ReplicaRecord[] {
+  const groups = new Map<string, ReplicaRecord[]>();
+  for (const replica of replicas) {
+    const { low, high } = (replica.status.refresh ?? replica.status).digest;
     const key = `${high}:${low}`;
-    groups.set(key, [...(groups.get(key) ?? []), member]);
+    groups.set(key, [...(groups.get(key) ?? []), replica]);
   }
   return [...groups.values()].reduce((largest, group) => (group.length > largest.length ? group : largest), []);
 }
@@ -78,18 +82,19 @@ export async function buildIndexReport(run: AnyHostedRun): Promise<IndexReport> 
   const { catalogue } = state.workload;
   const questions = pickProbeQueries(catalogue);
   const queries = questions.map(({ values }) => values);
-  const liveMembers = state.members.filter((member) => member.alive);
+  const liveReplicas = state.replicas.filter((replica) => replica.alive);
   const evaluations = new Map<ReplicaId, IndexEvaluation>();
   const question = { queries, k: NEIGHBOURS };
-  const evaluate = async (member: Member) => evaluations.set(member.id, await evaluateReplica(run, member, question));
-  await Promise.all(liveMembers.map(evaluate));
-  const converged = findLargestConvergedGroup(liveMembers);
+  const evaluate = async (replica: ReplicaRecord) =>
+    evaluations.set(replica.id, await evaluateReplica(run, replica, question));
+  await Promise.all(liveReplicas.map(evaluate));
+  const converged = findLargestConvergedGroup(liveReplicas);
   const answers = converged.map(({ id }) => evaluations.get(id)?.answers ?? []);
   return {
     at: state.now,
     k: NEIGHBOURS,
     queries: queries.length,
-    replicas: state.members.map(({ id, alive: isAlive }) => ({
+    replicas: state.replicas.map(({ id, alive: isAlive }) => ({
       replicaId: id,
       alive: isAlive,
       index: evaluations.get(id)?.standing,

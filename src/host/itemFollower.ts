@@ -5,7 +5,7 @@
 import { assertDefined } from "../base/assert.ts";
 import { deepEqual } from "../base/equality.ts";
 import { NEVER } from "../base/units.ts";
-import { everyFewEvents, getShard, type Run } from "../model/cluster/run.ts";
+import { getShard, type Run, throttleCheck } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
 import { Replay } from "../model/history/replay.ts";
 import { buildFollowedItem } from "../model/observers/following/followedFrame.ts";
@@ -35,7 +35,7 @@ export class ItemFollower {
   readonly #timeline: Timeline;
   readonly #tracers = new WeakMap<Run, readonly ItemTracer[]>();
   /** Counts across frames, because during playback a frame has only a few events. */
-  readonly #isCheckDue = everyFewEvents(() => true);
+  readonly #isCheckDue = throttleCheck(() => true);
   #replay: Replay | undefined;
   /** True if the last frame had the item. */
   #isShown = false;
@@ -87,7 +87,7 @@ export class ItemFollower {
     const lastReplay = this.#replay;
     if (lastReplay?.hasFound && deepEqual(lastReplay.to, moment)) return lastReplay;
     // A request leaves in the instant of its command, within which a timeline would not continue a run.
-    return lastReplay?.run.at === moment.at && lastReplay.run.totalEvents < (moment.events ?? 0)
+    return lastReplay?.run.at === moment.at && lastReplay.run.totalEvents < (moment.eventCount ?? 0)
       ? new Replay(inputs, this.#dataset, moment, lastReplay.run)
       : this.#timeline.replayTo(moment, lastReplay?.run);
   }

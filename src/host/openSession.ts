@@ -330,7 +330,7 @@ function toFailureFrame(lastFrame: Frame, error: unknown): Frame {
     lanes: [],
     recalls: [],
     writes: [],
-    failure: { replicaId: undefined, at, seed: config.seed, message, trace: [] },
+    runError: { replicaId: undefined, at, seed: config.seed, message, trace: [] },
   };
 }
 

@@ -15,7 +15,7 @@ const RATE_WARMUP_MS = 250;
 const SAMPLE_INTERVAL_MS = 40;
 
 interface Sample {
-  readonly real: number;
+  readonly realTime: number;
   readonly virtual: Micros;
 }
 
@@ -44,7 +44,7 @@ export class Pacer {
     this.#rate = rate;
     this.#target = virtualTime;
     this.#realMs = realMs;
-    this.#samples = [{ real: realMs, virtual: virtualTime }];
+    this.#samples = [{ realTime: realMs, virtual: virtualTime }];
   }
 
   /** Returns the virtual time to aim for at wall-clock time `realMs`, given that the run is at `virtualTime`. */
@@ -59,16 +59,16 @@ export class Pacer {
   /** Records a sample for measuring the actual rate. */
   note(realMs: number, virtualTime: Micros): void {
     const newest = this.#samples[this.#samples.length - 1];
-    if (newest !== undefined && realMs - newest.real < SAMPLE_INTERVAL_MS) return;
-    this.#samples.push({ real: realMs, virtual: virtualTime });
-    while (this.#samples.length > 2 && (this.#samples[1]?.real ?? realMs) < realMs - RATE_WINDOW_MS)
+    if (newest !== undefined && realMs - newest.realTime < SAMPLE_INTERVAL_MS) return;
+    this.#samples.push({ realTime: realMs, virtual: virtualTime });
+    while (this.#samples.length > 2 && (this.#samples[1]?.realTime ?? realMs) < realMs - RATE_WINDOW_MS)
       this.#samples.shift();
   }
 
   /** Returns the actual rate over the last second, or the requested rate during warm-up. */
   reachedRate(realMs: number, virtualTime: Micros): number {
     const oldest = this.#samples[0];
-    if (oldest === undefined || realMs - oldest.real < RATE_WARMUP_MS) return this.#rate;
-    return (virtualTime - oldest.virtual) / 1_000 / (realMs - oldest.real);
+    if (oldest === undefined || realMs - oldest.realTime < RATE_WARMUP_MS) return this.#rate;
+    return (virtualTime - oldest.virtual) / 1_000 / (realMs - oldest.realTime);
   }
 }

@@ -7,7 +7,7 @@ import { QueryError } from "./queryError.ts";
 import { compareSearch, normaliseQuery } from "./searchComparison.ts";
 
 function isRunning({ state }: AnyHostedRun, id: ReplicaId): boolean {
-  return state.members[slotOf(id)]?.alive === true;
+  return state.replicas[slotOf(id)]?.alive === true;
 }
 
 /** `query` must be normalised. Resolves to undefined if the replica is down or searches exactly. */

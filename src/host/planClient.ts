@@ -3,7 +3,7 @@
 import { copyOfTable, type LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
 import type { MeasureExercises } from "../model/protocol/lessons/classExercise.ts";
-import type { AbortSignalLike, PlanMany, PlanScenes } from "../model/protocol/lessons/lessonScenes.ts";
+import type { AbortSignalLike, PlanLessons, PlanScenes } from "../model/protocol/lessons/lessonScenes.ts";
 import type { JudgePuzzle } from "../model/protocol/lessons/puzzle.ts";
 import type { MeasureCapacities } from "../model/protocol/shards/shardingCapacity.ts";
 import type { PlanApi, PlanStart } from "./planService.ts";
@@ -51,7 +51,7 @@ export const planInWorker: PlanScenes = (inputs, scenes, endTime, signal) =>
     signal,
   );
 
-export const planManyInWorker: PlanMany = (dataset, work, signal) =>
+export const planManyInWorker: PlanLessons = (dataset, work, signal) =>
   withPlanWorker(
     dataset,
     (connection) =>

@@ -4,7 +4,7 @@
  */
 import { deepEqual } from "../base/equality.ts";
 import type { Micros } from "../base/units.ts";
-import { capturePosition, everyFewEvents, getShard, type RunPosition } from "../model/cluster/run.ts";
+import { capturePosition, getShard, type RunPosition, throttleCheck } from "../model/cluster/run.ts";
 import { buildFrame } from "../model/observers/buildFrame.ts";
 import { listItemCopies } from "../model/observers/replication/itemCopies.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
@@ -56,7 +56,7 @@ async function replayInSlices(
   do {
     await yieldToOtherTasks(clock);
     end = clock.now() + SLICE_MS;
-  } while (!replay.replay.advance(everyFewEvents(() => clock.now() >= end)));
+  } while (!replay.replay.advance(throttleCheck(() => clock.now() >= end)));
   return replay;
 }
 
@@ -104,14 +104,14 @@ export async function computePreview(
   const { replay, navigator } = await replayInSlices(request, clock);
   const { run } = replay;
   const position = { ...capturePosition(run), at, shard };
-  const pausedPlayback = { isPlaying: false, playbackRate: 1, actualRate: 0, failure: undefined };
+  const pausedPlayback = { isPlaying: false, playbackRate: 1, actualRate: 0, runError: undefined };
   const shardFrame = buildFrame(getShard(run, shard).state, {
     ...pausedPlayback,
     runId,
     extent: navigator.extentOf(position, shard),
   });
   const frame = { ...shardFrame, virtualNow: at, preview: key };
-  const shown = { inputs, shard, moment: { at, events: run.totalEvents, hash: run.hash() } };
+  const shown = { inputs, shard, moment: { at, eventCount: run.totalEvents, hash: run.hash() } };
   if (run instanceof ShardedRun) {
     const answers = await createHistoryQueries(request, position, clock);
     if (request.span === undefined) {

@@ -1,6 +1,6 @@
 /** Runs the replay behind an open or a seek in time slices, so that the UI can show progress and cancel it. */
 import type { SerialQueue } from "../base/serialQueue.ts";
-import { everyFewEvents } from "../model/cluster/run.ts";
+import { throttleCheck } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
 import type { RunLoadProgress } from "../model/protocol/frame.ts";
 import type { IndexProgress } from "../model/protocol/search/indexReports.ts";
@@ -12,11 +12,11 @@ const FIRST_SLICE_MS = 80;
 /** Allows about 30 progress updates per second. */
 const SLICE_MS = 30;
 
-/** A replay (`replay`), its run's navigator (`navigator`) and the callback that installs the result (`arrive`). */
+/** A replay (`replay`), its run's navigator (`navigator`) and the callback that installs the result (`applyResult`). */
 export interface ReplayJob {
   readonly replay: Replay;
   readonly navigator: RunNavigator;
-  readonly arrive: () => Promise<unknown>;
+  readonly applyResult: () => Promise<unknown>;
 }
 
 export class ReplayRunner {
@@ -42,23 +42,23 @@ export class ReplayRunner {
   }
 
   /** Progress of the search indexes that this run waits for; undefined while it waits for none. */
-  get indexing(): IndexProgress | undefined {
+  get indexProgress(): IndexProgress | undefined {
     return this.#inProgress?.replay.indexProgress;
   }
 
-  /** Runs the job that `plan` returns. Resolves to false if it is cancelled or superseded. */
-  async run(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
+  /** Runs the job that `createJob` returns. Resolves to false if it is cancelled or superseded. */
+  async run(createJob: () => Promise<ReplayJob | undefined>): Promise<boolean> {
     const job = await this.#queue.enqueue(async () => {
-      const newJob = await plan();
+      const newJob = await createJob();
       // The session may have closed during planning.
       if (newJob === undefined || this.#isClosed) return undefined;
       this.#lastJob = newJob;
       this.#inProgress = undefined;
-      if (!this.#slice(newJob, FIRST_SLICE_MS)) {
+      if (!this.#runSlice(newJob, FIRST_SLICE_MS)) {
         this.#inProgress = newJob;
         return newJob;
       }
-      await newJob.arrive();
+      await newJob.applyResult();
       return "arrived";
     });
     if (job === "arrived") return true;
@@ -68,7 +68,7 @@ export class ReplayRunner {
       return await this.#queue.enqueue(async () => {
         // Another job may have started and finished while this one was queued.
         if (this.#lastJob !== job) return false;
-        await job.arrive();
+        await job.applyResult();
         return true;
       });
     } finally {
@@ -80,7 +80,7 @@ export class ReplayRunner {
   async #finish(job: ReplayJob): Promise<boolean> {
     try {
       while (this.#inProgress === job) {
-        if (this.#slice(job, SLICE_MS)) return true;
+        if (this.#runSlice(job, SLICE_MS)) return true;
         await yieldToOtherTasks(this.#clock);
       }
       return false;
@@ -100,12 +100,12 @@ export class ReplayRunner {
     this.cancel();
   }
 
-  #slice({ replay, navigator }: ReplayJob, budget: number): boolean {
+  #runSlice({ replay, navigator }: ReplayJob, budget: number): boolean {
     const deadline = this.#clock.now() + budget;
     const shouldStop = () => {
       navigator.checkpointIfDue(replay);
       return this.#clock.now() >= deadline;
     };
-    return replay.advance(everyFewEvents(shouldStop));
+    return replay.advance(throttleCheck(shouldStop));
   }
 }

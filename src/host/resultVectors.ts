@@ -84,7 +84,7 @@ function findContrast(otherItems: readonly Item[], scoreOf: Scorer, ceiling: num
 
 function knowsItem(state: ClusterState, id: string): boolean {
   const { latestById } = monitorOf(state).truth;
-  return latestById.has(id) || state.members.some((member) => findSearchableMirror(member)?.items.has(id));
+  return latestById.has(id) || state.replicas.some((replica) => findSearchableMirror(replica)?.items.has(id));
 }
 
 export function findResultVectors(run: AnyHostedRun, question: ResultQuestion): ResultVectors {
@@ -108,9 +108,9 @@ export function findResultVectors(run: AnyHostedRun, question: ResultQuestion): 
   const acknowledged = [...itemsIn(truth, model)];
   const resultVector = judge(question.item);
   const latestRank = rankAmong(acknowledged);
-  const copies = state.members.flatMap((member) => {
-    const mirror = findSearchableMirror(member);
-    return mirror === undefined ? [] : { replicaId: member.id, vector: rankAmong([...mirror.items.values()]) };
+  const copies = state.replicas.flatMap((replica) => {
+    const mirror = findSearchableMirror(replica);
+    return mirror === undefined ? [] : { replicaId: replica.id, vector: rankAmong([...mirror.items.values()]) };
   });
   const otherItems = acknowledged.filter((item) => item.id !== id);
   const contrast = findContrast(otherItems, scoreOf, Math.max(resultVector.score, latestRank?.score ?? -1));

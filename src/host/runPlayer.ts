@@ -8,7 +8,7 @@ import type { ReplicaId } from "../base/ids.ts";
 import type { SerialQueue } from "../base/serialQueue.ts";
 import { type Micros, minTime, NEVER, ZERO } from "../base/units.ts";
 import { traceLines } from "../model/cluster/applyEffects.ts";
-import type { Failure, Frame } from "../model/protocol/frame.ts";
+import type { Frame, RunError } from "../model/protocol/frame.ts";
 import { ReplicaError } from "./hostedRun.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";
 import { clampPlaybackRate, Pacer } from "./pacer.ts";
@@ -48,7 +48,7 @@ export class RunPlayer {
   #openRun: OpenRun | undefined;
   #isPlaying = true;
   #isIdleWorkScheduled = false;
-  #failure: Failure | undefined;
+  #failure: RunError | undefined;
   #cancelTick: () => void = () => undefined;
   /** Prevents more than one tick from being queued. */
   #isTickQueued = false;
@@ -65,7 +65,7 @@ export class RunPlayer {
   }
 
   /** The exception that stopped the open run, if any. */
-  get failure(): Failure | undefined {
+  get runError(): RunError | undefined {
     return this.#failure;
   }
 
@@ -114,7 +114,7 @@ export class RunPlayer {
   async advanceForFrame(): Promise<void> {
     const { run } = this.requireRun();
     await this.#catchUp(run, PULL_BUDGET_MS, false);
-    if (run.indexing !== undefined) this.#scheduleIdleWork();
+    if (run.indexProgress !== undefined) this.#scheduleIdleWork();
   }
 
   /** True if the run is paused, rather than waiting for an index, and no lesson or puzzle controls its time. */
@@ -122,10 +122,10 @@ export class RunPlayer {
     return !this.#isPlaying && this.limit === NEVER;
   }
 
-  status(): Pick<Frame, "isPlaying" | "playbackRate" | "actualRate" | "failure"> {
+  status(): Pick<Frame, "isPlaying" | "playbackRate" | "actualRate" | "runError"> {
     const isPlaying = this.#isMoving();
     const actualRate = isPlaying ? this.#pacer.reachedRate(this.#clock.now(), this.#openRun?.run.at ?? ZERO) : 0;
-    return { isPlaying, playbackRate: this.#pacer.rate, actualRate, failure: this.#failure };
+    return { isPlaying, playbackRate: this.#pacer.rate, actualRate, runError: this.#failure };
   }
 
   /** Calls `work`. An exception stops the run and is reported in the next frame. */

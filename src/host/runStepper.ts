@@ -45,7 +45,7 @@ function isSameMoment(a: ShownMoment | undefined, b: ShownMoment): boolean {
 }
 
 function isEarlier(a: RunMoment, b: RunMoment): boolean {
-  return a.at < b.at || (a.events ?? 0) < (b.events ?? 0);
+  return a.at < b.at || (a.eventCount ?? 0) < (b.eventCount ?? 0);
 }
 
 function traceCluster(timeline: Timeline, scope: ClusterScope): StepSource<ClusterStep> {
@@ -110,7 +110,7 @@ export class RunStepper {
     const plan = step && { to: toDestination(step), step };
     if (!isSameMoment(this.#lastStep, shownMoment))
       this.#origin = search.direction === "next" ? shownMoment.moment : undefined;
-    if (search.direction === "next" || shownMoment.moment.events === 0) return plan;
+    if (search.direction === "next" || shownMoment.moment.eventCount === 0) return plan;
     const origin = this.#origin;
     const isOriginCloser =
       origin !== undefined && (step?.at ?? 0) + 1 < origin.at && isEarlier(origin, shownMoment.moment);
@@ -123,8 +123,8 @@ export class RunStepper {
   }
 
   annotate(frame: Frame, capture: () => ShownMoment, followedId: string | undefined): Frame {
-    if (followedId === undefined || frame.failure !== undefined) this.#follower = undefined;
-    if (frame.failure !== undefined || (frame.isPlaying && followedId === undefined)) return frame;
+    if (followedId === undefined || frame.runError !== undefined) this.#follower = undefined;
+    if (frame.runError !== undefined || (frame.isPlaying && followedId === undefined)) return frame;
     const shownMoment = capture();
     const endedScope = this.#findEndedScope(shownMoment);
     const step = isSameMoment(this.#lastStep, shownMoment) ? this.#lastStep?.step : undefined;

@@ -4,7 +4,7 @@ import { embedUserVector, validateUserVector } from "../model/client/userVectors
 import { modelInUse } from "../model/client/workload.ts";
 import { remainingReplicas } from "../model/cluster/membership.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
-import type { Member } from "../model/cluster/world.ts";
+import type { ReplicaRecord } from "../model/cluster/world.ts";
 import {
   findTrueNearestItems,
   type GroundTruth,
@@ -49,15 +49,15 @@ function searchGroundTruth(state: ClusterState, query: Float32Array, k: number):
  * return it. `older`: it has a stale version. `unconfirmed`: an unacknowledged write replaced the item.
  */
 function classifyMissingItems(
-  member: Member,
+  replica: ReplicaRecord,
   { acknowledged, truth, k }: SearchContext,
   { neighbours }: ReplicaSearchResult,
 ): Pick<ReplicaAnswer, "unanswered" | "unconfirmed" | "older"> {
   const answeredIds = new Set(neighbours.map(({ id }) => id));
   const absent = truth.filter(({ id }) => !answeredIds.has(id));
-  const mirror = absent.length === 0 ? undefined : findSearchableMirror(member);
+  const mirror = absent.length === 0 ? undefined : findSearchableMirror(replica);
   if (mirror === undefined) return {};
-  const presenceOf = (item: Neighbour) => versionPresenceNow(acknowledged, mirror, member.disk, item);
+  const presenceOf = (item: Neighbour) => versionPresenceNow(acknowledged, mirror, replica.disk, item);
   const isUnconfirmed = (neighbour: Neighbour) => isNewerThanTruth(acknowledged, neighbour);
   const unanswered = absent.filter((item) => presenceOf(item) === "held").map(({ id }) => id);
   const older = absent
@@ -94,20 +94,20 @@ function findSupersededItems(
 }
 
 function findUnsearchableItems(
-  member: Member,
+  replica: ReplicaRecord,
   { acknowledged, truth }: SearchContext,
   { neighbours }: ReplicaSearchResult,
 ): Pick<ReplicaAnswer, "unsearchable"> {
   const relevant = new Set([...truth, ...neighbours].map(({ id }) => id));
-  const unsearchable = listUnsearchableIds(member, acknowledged).filter((id) => relevant.has(id));
+  const unsearchable = listUnsearchableIds(replica, acknowledged).filter((id) => relevant.has(id));
   return unsearchable.length === 0 ? {} : { unsearchable };
 }
 
 /** Number of log entries that a replica is behind, as the page shows it beside the replica. */
-function countEntriesBehind(state: ClusterState, member: Member): Pick<ReplicaAnswer, "lag"> {
+function countEntriesBehind(state: ClusterState, replica: ReplicaRecord): Pick<ReplicaAnswer, "lag"> {
   const { divergence, lastLeader } = monitorOf(state);
   const leader = leadingMember(state, lastLeader);
-  const { entries, queued } = measureLagAndQueue(divergence, leader, member, state);
+  const { entries, queued } = measureLagAndQueue(divergence, leader, replica, state);
   const lag: ReplicaLag = { entries, queued: Math.min(entries, queued) };
   return entries === 0 ? {} : { lag };
 }
@@ -115,19 +115,19 @@ function countEntriesBehind(state: ClusterState, member: Member): Pick<ReplicaAn
 async function searchReplica(
   state: ClusterState,
   searchableRun: SearchableRun,
-  member: Member,
+  replica: ReplicaRecord,
   context: SearchContext,
 ): Promise<ReplicaAnswer> {
-  const { id: replicaId, alive } = member;
-  const lag = countEntriesBehind(state, member);
+  const { id: replicaId, alive } = replica;
+  const lag = countEntriesBehind(state, replica);
   if (!alive) return { replicaId, alive, neighbours: [], vectorCount: 0, ...lag };
   const answer = await searchableRun.query(replicaId, "answer", context.query, context.k, searchableRun.isExact);
   return {
     replicaId,
     alive,
     ...answer,
-    ...classifyMissingItems(member, context, answer),
-    ...findUnsearchableItems(member, context, answer),
+    ...classifyMissingItems(replica, context, answer),
+    ...findUnsearchableItems(replica, context, answer),
     ...findSupersededItems(context.acknowledged, answer),
     ...lag,
   };
@@ -160,7 +160,7 @@ export async function compareSearch(
   const { truth: acknowledged } = monitorOf(state);
   const context = { acknowledged, query, k, truth: trueNearest };
   const answers = await Promise.all(
-    remainingReplicas(state).map((member) => searchReplica(state, searchableRun, member, context)),
+    remainingReplicas(state).map((replica) => searchReplica(state, searchableRun, replica, context)),
   );
   const ids = new Set([trueNearest, ...answers.map((answer) => answer.neighbours)].flat().map(({ id }) => id));
   const lossOf = createLossLookup(state, acknowledged);

@@ -129,7 +129,7 @@ export class HostedSession implements ControllableSession {
     this.#queries ??= new queriesModule.loaded.RunQueryHandler(this.#queue, this.#clock, () => ({
       ...this.#player.requireRun(),
       runId: this.#runId,
-      hasFailed: this.#player.failure !== undefined,
+      hasFailed: this.#player.runError !== undefined,
     }));
     return this.#queries;
   }
@@ -141,11 +141,11 @@ export class HostedSession implements ControllableSession {
       if (shards !== undefined) await shardedModule.load();
       await this.#loadDataset?.(workload.dataset);
       const dataset = this.#datasetByName(workload.dataset, workload.embedding);
-      const from = this.#player.failure === undefined ? this.#player.openRun?.navigator : undefined;
+      const from = this.#player.runError === undefined ? this.#player.openRun?.navigator : undefined;
       if (this.#player.openRun !== undefined || typeof to !== "number" || to > MAX_TIME_WITHOUT_CHECKPOINTS)
         await loadCheckpointCode();
       const { replay, navigator } = planReplay(inputs, dataset, to, this.#clock, from);
-      return { replay, navigator, arrive: () => this.#takeOver(inputs, replay, navigator) };
+      return { replay, navigator, applyResult: () => this.#takeOver(inputs, replay, navigator) };
     });
   }
 
@@ -178,13 +178,13 @@ export class HostedSession implements ControllableSession {
       await loadCheckpointCode();
       const replay = find(navigator, run);
       const { inputs } = run.inputs();
-      const arrive = async () => {
+      const applyResult = async () => {
         result = replay.hasFound ? "found" : "nothing";
         if (!replay.hasFound) return;
         this.#openReplayedRun(inputs, replay, navigator);
         onShown?.();
       };
-      return { replay, navigator, arrive };
+      return { replay, navigator, applyResult };
     });
     return result;
   }
@@ -217,7 +217,7 @@ export class HostedSession implements ControllableSession {
 
   #captureMoment(): ShownMoment {
     const { run } = this.#player.requireRun();
-    const moment = { at: run.at, events: run.totalEvents, hash: run.hash() };
+    const moment = { at: run.at, eventCount: run.totalEvents, hash: run.hash() };
     return this.#previews.shownMoment ?? { inputs: run.inputs().inputs, moment, shard: run.shard };
   }
 
@@ -301,7 +301,7 @@ export class HostedSession implements ControllableSession {
       const frame = buildFrame(run.state, {
         extent: { ...navigator.extentOf(run, run.shard), scriptEnd: run.scriptEnd },
         loadProgress: this.#replayRunner.progress,
-        indexProgress: this.#prebuilder.indexing(this.#replayRunner.indexing, run.indexing),
+        indexProgress: this.#prebuilder.indexProgress(this.#replayRunner.indexProgress, run.indexProgress),
         runId: this.#runId,
         ...this.#player.status(),
       });
@@ -337,7 +337,7 @@ export class HostedSession implements ControllableSession {
         if (command.kind === "setSearchIndex" && this.#player.isPausedFreely) await run.advance(addTime(at, micros(1)));
         return outcome;
       };
-      const outcome = this.#player.failure === undefined ? await this.#player.guard(run, execute) : undefined;
+      const outcome = this.#player.runError === undefined ? await this.#player.guard(run, execute) : undefined;
       return outcome ?? rejectCommand("The run has stopped. Restart it to continue.");
     };
     this.#endPreview();
@@ -381,7 +381,7 @@ export class HostedSession implements ControllableSession {
     return this.#queue.enqueue(async () => {
       const { run } = this.#player.requireRun();
       this.#player.pause();
-      if (this.#player.failure === undefined) await this.#player.guard(run, () => work(run));
+      if (this.#player.runError === undefined) await this.#player.guard(run, () => work(run));
     });
   }
 

@@ -43,7 +43,7 @@ export async function compareShards(
 /** The items of the search with this number; undefined unless it is the last one that a command sent. */
 export function findMergedItems({ state, clusters }: ShardedWorld, searchNumber: number): MergedItems | undefined {
   const { commandedTruth, lastUserSearch } = state;
-  if (commandedTruth?.number !== searchNumber || lastUserSearch?.number !== searchNumber) return undefined;
+  if (commandedTruth?.number !== searchNumber || lastUserSearch?.searchNumber !== searchNumber) return undefined;
   const ids = new Set(lastUserSearch.neighbours.map(({ id }) => id));
   const hits = clusters.flatMap((cluster) => monitorOf(cluster).searches.at(-1)?.neighbours ?? []);
   return {

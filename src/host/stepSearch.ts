@@ -1,6 +1,6 @@
 /** Finds the step before or after the shown moment on a copy of the open run. A tracer decides what a step is. */
 import { addTime, type Micros, maxTime, micros, minTime } from "../base/units.ts";
-import { capturePosition, everyFewEvents, getShard, type Run, type RunPosition } from "../model/cluster/run.ts";
+import { capturePosition, getShard, type Run, type RunPosition, throttleCheck } from "../model/cluster/run.ts";
 import type { Timeline } from "../model/history/checkpointTimeline.ts";
 import { Replay } from "../model/history/replay.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
@@ -60,7 +60,7 @@ export async function findStep<Step extends ShardStep>(
     if (direction === "next") {
       const listAhead = (): readonly Step[] => readSteps().filter((step) => isAhead(step, shown) && step.at < limit);
       const hasFound = (): boolean => listAhead().some(({ at }) => at < run.at);
-      const isDone = everyFewEvents(hasFound);
+      const isDone = throttleCheck(hasFound);
       const lookahead = new Replay(inputs, dataset, maxTime(run.at, minTime(findHorizon(inputs, shown), limit)), run);
       await advanceInSlices(clock, (shouldStop) => lookahead.advance(() => isDone() || shouldStop()) || hasFound());
       return orderSteps(listAhead())[0];

@@ -1,5 +1,5 @@
 /** Splits a long replay into short slices, so that the worker can still deliver frames. */
-import { everyFewEvents } from "../model/cluster/run.ts";
+import { throttleCheck } from "../model/cluster/run.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 
 /** Wall-clock budget for one slice of work. It is shorter than an animation frame. */
@@ -12,7 +12,7 @@ export async function advanceInSlices(
   advance: (shouldStop: () => boolean) => boolean,
 ): Promise<void> {
   let end = clock.now() + SLICE_MS;
-  const shouldStop = everyFewEvents(() => clock.now() >= end, EVENTS_PER_CLOCK_CHECK);
+  const shouldStop = throttleCheck(() => clock.now() >= end, EVENTS_PER_CLOCK_CHECK);
   while (!advance(shouldStop)) {
     await yieldToOtherTasks(clock);
     end = clock.now() + SLICE_MS;

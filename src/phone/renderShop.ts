@@ -40,7 +40,7 @@ function createHeader({ clientName, order }: ShopScreen, orderState: ShopOptions
 }
 
 function createProductRow(
-  { name, image, price, note, staleness, product }: ShopRow,
+  { name, image, price, note, staleness, productIndex }: ShopRow,
   onOrder: ShopOptions["onOrder"] | undefined,
 ): Node {
   const worth = price === "" ? [] : [createHtmlElement("b", "price", price), " "];
@@ -52,10 +52,10 @@ function createProductRow(
     createHtmlElement("span", "note", note),
   );
   const row = createHtmlElement("li", staleness ?? "", createProductImage(image), textBlock);
-  if (product === undefined || onOrder === undefined) return row;
+  if (productIndex === undefined || onOrder === undefined) return row;
   const button = createHtmlElement("button", "", "Order");
   button.setAttribute("aria-label", `Order ${name}`);
-  button.addEventListener("click", () => onOrder(product));
+  button.addEventListener("click", () => onOrder(productIndex));
   row.append(button);
   return row;
 }

@@ -4,7 +4,7 @@ import { compileSimdKernel } from "../../src/host/kernel.ts";
 import type { Item } from "../../src/model/protocol/item.ts";
 import { scalarKernel } from "../../src/model/vector/dotProductKernel.ts";
 import { HnswGraph } from "../../src/model/vector/hnsw.ts";
-import { createJournal } from "../../src/model/vector/hnswInsertionLog.ts";
+import { createInsertionLog } from "../../src/model/vector/hnswInsertionLog.ts";
 import { ItemMatrix } from "../../src/model/vector/matrix.ts";
 import { clusteredItems, itemsFromEmbeddings } from "../support/clusteredVectors.ts";
 import { embeddings } from "../support/vectors.ts";
@@ -35,7 +35,7 @@ function rate(queries: readonly Item[], work: (query: Item) => void): number {
 
 function measure(items: readonly Item[], queries: readonly Item[], seed: number): Measurement {
   const kernels = compileSimdKernel() ?? scalarKernel;
-  const { insertions } = createJournal(items, rngStream(seed, 1));
+  const { insertions } = createInsertionLog(items, rngStream(seed, 1));
   const graph = new HnswGraph(kernels(), DIMENSION, SHAPE);
   const start = performance.now();
   graph.syncWith(insertions, Number.POSITIVE_INFINITY);

@@ -7,7 +7,7 @@ import { type BenchmarkResult, calibrate } from "./measure.ts";
 export async function benchmarkLinkSize(): Promise<readonly BenchmarkResult[]> {
   const fragment = linkFragment({
     inputs: lessonRun(),
-    moment: { at: seconds(180), events: 91_234, hash: "7f3ac21e00d1b52a" },
+    moment: { at: seconds(180), eventCount: 91_234, hash: "7f3ac21e00d1b52a" },
     speed: 0.05,
     isPlaying: false,
     lesson: undefined,

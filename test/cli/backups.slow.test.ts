@@ -41,7 +41,7 @@ function run(options: object) {
   return {
     ...result,
     lines,
-    tents: result.state.members.map((member) => countCategoryAt(member, "Tents")),
+    tents: result.state.replicas.map((member) => countCategoryAt(member, "Tents")),
     anomalies: verdicts.flatMap(([name, { holds }]) => (holds ? [] : name)),
     violations: verdicts.filter(([, { brokenPromise }]) => brokenPromise),
   };
@@ -77,7 +77,7 @@ describe("a bulk delete", () => {
   });
 
   it("names the categories if its own is misspelled", () => {
-    expect(run({ actions: [{ ...DELETE, at: "1s", category: "tents" }], until: "2s" }).leftOut.join()).toMatch(
+    expect(run({ actions: [{ ...DELETE, at: "1s", category: "tents" }], until: "2s" }).actionWarnings.join()).toMatch(
       /"tents".*Tents/,
     );
   });
@@ -130,8 +130,10 @@ describe("a restore", () => {
       { at: "5s", do: "restoreBackup", only: "r3" },
       { at: "6s", do: "transfer", replica: "r3" },
     );
-    expect(alone).toMatchObject({ tents: [0, 0, 0], leftOut: [] });
-    expect(retryAfter({ at: "5s", do: "restoreBackup" }).leftOut.join()).toContain("does not know this request id");
+    expect(alone).toMatchObject({ tents: [0, 0, 0], actionWarnings: [] });
+    expect(retryAfter({ at: "5s", do: "restoreBackup" }).actionWarnings.join()).toContain(
+      "does not know this request id",
+    );
   });
 
   it("counts a write once across two restores, and not at all if a newer backup brings it back", () => {
@@ -177,7 +179,7 @@ describe("a restore", () => {
     ["after a membership change", badImport([{ at: "31s", do: "addReplica" }, RESTORE])],
     ["no up-to-date leader", badImport([{ at: "10s", do: "crash", replica: "r1" }], { until: "11s" })],
   ])("or backup is refused with “%s”", (message, options) => {
-    expect(run(options).leftOut).toEqual([expect.stringContaining(message)]);
+    expect(run(options).actionWarnings).toEqual([expect.stringContaining(message)]);
   });
 
   it("is refused in a leaderless or sharded cluster", () => {

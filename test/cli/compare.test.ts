@@ -5,7 +5,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../src/base/assert.ts";
-import { nextBelow, nextChance, rngStream } from "../../src/base/rng.ts";
+import { nextChance, randomIntBelow, rngStream } from "../../src/base/rng.ts";
 import { InputError } from "../../src/cli/exit.ts";
 import { readExperimentOptions } from "../../src/cli/experimentOptions.ts";
 import { getPartRange, mergeParts, serialisePart } from "../../src/cli/experimentParts.ts";
@@ -135,7 +135,7 @@ describe("the conclusion over several seeds", () => {
 
   it("says in the verdict that the faster case lost as many writes as the other", () => {
     const fast = { lost: 3 };
-    const slow = { lost: 3, clientWrites: [60, 90] };
+    const slow = { lost: 3, writeHistogram: [60, 90] };
     expect(concluded("cluster.writeQuorum=1,2", fast, slow)).toBe(
       '"cluster.writeQuorum=1" is best over 8 seeds, but still lost acknowledged writes. Durability: Every case lost 24 acknowledged writes. ' +
         'Latency: "cluster.writeQuorum=1" has the lowest median write latency (20.0 ms, against 60.0 ms).',
@@ -152,7 +152,7 @@ describe("the conclusion over several seeds", () => {
 
   it("picks a winner among equal settings less than once in twenty tries", () => {
     const rng = rngStream(1, 1);
-    const any = () => ({ ...trial, lost: nextChance(rng, 0.5) ? 100 + nextBelow(rng, 50) : 0 });
+    const any = () => ({ ...trial, lost: nextChance(rng, 0.5) ? 100 + randomIntBelow(rng, 50) : 0 });
     const { conclude } = compareExperiment.createReporter?.({ set: "cluster.writeQuorum=1,2,3" }, "it") ?? {};
     const tries = Array.from({ length: 200 }, () =>
       conclude?.(Array.from({ length: 3 }, () => Array.from({ length: 20 }, any))),

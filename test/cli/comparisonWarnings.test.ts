@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { compareExperiment } from "../../src/cli/experiments/compare.ts";
 import { runComparisonTrial } from "../../src/cli/experiments/comparisonMetrics.ts";
-import { packWarnings } from "../../src/cli/experiments/comparisonWarnings.ts";
+import { warningsToTrial } from "../../src/cli/experiments/comparisonWarnings.ts";
 import type { Trial } from "../../src/cli/experiments/experiment.ts";
 import { applySweptSettings, expandCombinations } from "../../src/cli/experiments/parameterSweep.ts";
 import { checkScenario, compileScenario, type ScenarioResult } from "../../src/data/scenarios/scenario.ts";
@@ -47,7 +47,7 @@ it("warns once about a repeating action that does not suit one case", () => {
 });
 
 it("counts the affected seeds, even if their times differ", () => {
-  const [early, late] = [packWarnings(["At 1.5 s: stuck"]), packWarnings(["At 2.5 s: stuck"])];
+  const [early, late] = [warningsToTrial(["At 1.5 s: stuck"]), warningsToTrial(["At 2.5 s: stuck"])];
   expect(
     listWarnings("workload.k=1,2", [
       [{}, {}, {}],
@@ -57,6 +57,6 @@ it("counts the affected seeds, even if their times differ", () => {
 });
 
 it("says when it leaves warnings out", () => {
-  const trial = packWarnings(Array.from({ length: 30 }, (_, at) => `m${at} is down`));
+  const trial = warningsToTrial(Array.from({ length: 30 }, (_, at) => `m${at} is down`));
   expect(listWarnings("", [[trial]])?.slice(19)).toEqual(["m19 is down", expect.stringContaining("20 of 30")]);
 });

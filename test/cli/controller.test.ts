@@ -71,9 +71,9 @@ describe("the report", () => {
     let [alone, split] = [0, 0];
     for (let time = 1; time <= 5_000; time += 1) {
       sampled.runUntil(millis(time));
-      const { controller, members } = sampled.state;
+      const { controller, replicas } = sampled.state;
       if (assertDefined(controller, "a controller").assignment.inSync.length <= 1) alone += 0.001;
-      if (members.filter(({ alive, status }) => alive && status.role === "leader").length > 1) split += 0.001;
+      if (replicas.filter(({ alive, status }) => alive && status.role === "leader").length > 1) split += 0.001;
     }
     const { report, controller } = run(parts);
     expect(controller.oneInSyncSeconds).toBeGreaterThan(0);
@@ -113,7 +113,7 @@ describe.each(["addReplica", "restartAll"])("the warning for an unfinished %s", 
     ["can reach the controller", [{ at: "1s", do: "partition", groups: [["controller"]] }]],
     ["No in-sync replica is running", unclean.actions],
   ])("says: %s", (cause, faults) => {
-    const warnings = run({ actions: [...faults, { at: "4s", do: verb }] }).leftOut.join(" ");
+    const warnings = run({ actions: [...faults, { at: "4s", do: verb }] }).actionWarnings.join(" ");
     expect(warnings).toContain(cause);
     expect(warnings).not.toMatch(/vote|majorit|quorum/i);
   });

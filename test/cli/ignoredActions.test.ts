@@ -8,7 +8,7 @@ import { compileTestScenario } from "./scenarioHelpers.ts";
 const head = { format: "replicascope-scenario", version: 1, seed: 1 };
 
 function ignoredIn(parts: object): readonly string[] {
-  return runScenario(compileTestScenario({ ...head, ...parts }, seconds(4))).leftOut;
+  return runScenario(compileTestScenario({ ...head, ...parts }, seconds(4))).actionWarnings;
 }
 
 describe("an action that does not apply", () => {
@@ -42,7 +42,7 @@ describe("a verdict on reads", () => {
     const required = { require: ["FreshReads"], workload: { writesPerSecond: 5, searchesPerSecond: 2 } };
     const idle = await runSeeds(
       compileTestScenario({ ...head, ...required }, seconds(3)),
-      { seeds: undefined, host: "inline" },
+      { seedCount: undefined, host: "inline" },
       [],
     );
     expect(idle.reports[0]?.verdicts).toMatchObject({

@@ -15,8 +15,8 @@ function crash(at: string, name: string): object {
   return { at, do: "crash", [name.startsWith("m") ? "machine" : "replica"]: name };
 }
 
-const countRunning = ({ state }: HeadlessRunResult): number => state.members.filter(({ alive }) => alive).length;
-const countStarts = ({ state }: HeadlessRunResult): number[] => state.members.map(({ incarnation }) => incarnation);
+const countRunning = ({ state }: HeadlessRunResult): number => state.replicas.filter(({ alive }) => alive).length;
+const countStarts = ({ state }: HeadlessRunResult): number[] => state.replicas.map(({ incarnation }) => incarnation);
 const RESTART = { at: "2s", do: "restartAll", lasts: "1s" };
 const LEGACY = { cluster: { leader: "r1", rollingRestart: "unchecked" } };
 const SHARDED = { shards: { count: 3, machines: 3 } };
@@ -27,7 +27,7 @@ describe("an unsharded rolling restart", () => {
   it.each([{ leader: "r1" }, { mode: "leaderless" }])("keeps the quorum and gives up after 30 s: %j", (cluster) => {
     const run = simulate(33, degraded, { cluster });
     expect([run.report.unavailableSeconds, countStarts(run)]).toEqual([0, [1, 1, 1]]);
-    expect(run.leftOut).toEqual([expect.stringMatching(/^At 32.0 s: .* gave up .* no quorum.* r1, r2 and r3/)]);
+    expect(run.actionWarnings).toEqual([expect.stringMatching(/^At 32.0 s: .* gave up .* no quorum.* r1, r2 and r3/)]);
   });
 
   it("does not count on a replica that rejects writes", () => {
@@ -35,7 +35,7 @@ describe("an unsharded rolling restart", () => {
   });
 
   it("names a dead replica that it skipped", () => {
-    expect(simulate(10, degraded, { cluster: { replicas: 5, leader: "r1" } }).leftOut.join()).toContain(
+    expect(simulate(10, degraded, { cluster: { replicas: 5, leader: "r1" } }).actionWarnings.join()).toContain(
       "skipped r3, which was down",
     );
   });
@@ -45,14 +45,14 @@ describe("an unsharded rolling restart", () => {
   });
 
   it("warns if it is still waiting at the end", () => {
-    expect(simulate(4, degraded).leftOut).toEqual([
+    expect(simulate(4, degraded).actionWarnings).toEqual([
       expect.stringMatching(/had not finished.*no quorum.*r3 is unreachable/),
     ]);
   });
 
   it("continues when the missing replica returns", () => {
     const run = simulate(10, [...degraded, { at: "4s", do: "restart", replica: "r3" }]);
-    expect([countStarts(run), run.leftOut]).toEqual([[2, 2, 3], []]);
+    expect([countStarts(run), run.actionWarnings]).toEqual([[2, 2, 3], []]);
   });
 
   it("restarts a cluster that needs every voter", () => {
@@ -61,7 +61,7 @@ describe("an unsharded rolling restart", () => {
 
   it("gives up on a replica that cannot catch up, and lets the next membership change begin", () => {
     const run = simulate(36, [{ at: "1s", do: "isolate", replica: "r3" }, RESTART, { at: "5s", do: "addReplica" }]);
-    expect(run.leftOut).toEqual([expect.stringContaining("r3 did not catch up. It did not restart r1 and r2.")]);
+    expect(run.actionWarnings).toEqual([expect.stringContaining("r3 did not catch up. It did not restart r1 and r2.")]);
     expect(run.report.members).toMatchObject({ voters: ["r1", "r2", "r3", "r4"], openOrders: 0 });
   });
 });
@@ -109,7 +109,7 @@ describe("a crash during a rolling restart", () => {
 
   it("of another machine during the handover postpones the stop", () => {
     const run = simulate(3, [RESTART, crash("2.2s", "m2")], SHARDED);
-    expect([countRunning(run), run.leftOut]).toEqual([2, [expect.stringContaining("without a quorum")]]);
+    expect([countRunning(run), run.actionWarnings]).toEqual([2, [expect.stringContaining("without a quorum")]]);
   });
 });
 
@@ -130,31 +130,31 @@ describe("a machine that joins", () => {
 
 describe("a warning", () => {
   it("explains a rejected removal", () => {
-    expect(simulate(3, [crash("1s", "r3"), { at: "2s", do: "removeReplica", replica: "r2" }]).leftOut).toEqual([
+    expect(simulate(3, [crash("1s", "r3"), { at: "2s", do: "removeReplica", replica: "r2" }]).actionWarnings).toEqual([
       expect.stringMatching(/^The removal of r2 was refused .*2 voters, 2 needed, 1 reachable/),
     ]);
   });
 
   it("explains a rejected addition, whose replica has not left because it never joined", () => {
-    const { leftOut, report } = simulate(4, [crash("1s", "r3"), { at: "2s", do: "addReplica", voter: true }]);
-    expect(leftOut).toEqual([
+    const { actionWarnings, report } = simulate(4, [crash("1s", "r3"), { at: "2s", do: "addReplica", voter: true }]);
+    expect(actionWarnings).toEqual([
       expect.stringMatching(/^The addition of r4 was refused .*4 voters, 3 needed, 2 reachable/),
     ]);
     expect(report.members?.left).toEqual([]);
   });
 
   it("is not given for a completed removal", () => {
-    const { leftOut, report } = simulate(3, [{ at: "1s", do: "removeReplica", replica: "r2" }]);
-    expect([leftOut, report.members?.left]).toEqual([[], ["r2"]]);
+    const { actionWarnings, report } = simulate(3, [{ at: "1s", do: "removeReplica", replica: "r2" }]);
+    expect([actionWarnings, report.members?.left]).toEqual([[], ["r2"]]);
   });
 
   it("counts a pending replacement once", () => {
-    const { leftOut, report } = simulate(4, [
+    const { actionWarnings, report } = simulate(4, [
       crash("1s", "r1"),
       crash("1s", "r2"),
       { at: "2s", do: "replaceReplica", replica: "r1" },
     ]);
-    expect(leftOut).toEqual([
+    expect(actionWarnings).toEqual([
       expect.stringMatching(/^The replacement of r1 by r4 was still pending .*3 voters, 2 needed, 1 reachable/),
     ]);
     expect(report.members?.openOrders).toBe(1);
@@ -165,13 +165,13 @@ describe("a warning", () => {
       { at: "1s", do: "isolate", machine: "m2" },
       { at: "2s", do: "removeMachine", machine: "m2" },
     ];
-    expect(simulate(4, actions, { shards: { count: 1, machines: 4 } }).leftOut).toEqual([
+    expect(simulate(4, actions, { shards: { count: 1, machines: 4 } }).actionWarnings).toEqual([
       "The removal of m2 was still pending at the end of the run, with 1 replica left to move.",
     ]);
   });
 
   it("names unfinished rebalancing", () => {
-    expect(simulate(1.001, [{ at: "1s", do: "addMachine" }], SHARDED).leftOut).toEqual([
+    expect(simulate(1.001, [{ at: "1s", do: "addMachine" }], SHARDED).actionWarnings).toEqual([
       expect.stringMatching(/^Rebalancing had not finished .* 2 replicas left/),
     ]);
   });
@@ -182,10 +182,10 @@ describe("a warning", () => {
     const times = Array.from({ length: 30 }, (_, step) => 2_000 + 10 * step);
     const critical = times.find((ms) => simulate(3, failAt(ms), options).report.healing?.stalled === 1);
     const actions = failAt(assertDefined(critical, "a time at which the new replica has just become a voter"));
-    expect(simulate(5, actions, options).leftOut).toEqual([
+    expect(simulate(5, actions, options).actionWarnings).toEqual([
       expect.stringMatching(/^shard A: Healing has stopped .*4 voters, 3 needed, 2 reachable.* m3 or m4/),
     ]);
-    expect(simulate(7, [...actions, { at: "4s", do: "restart", machine: "m4" }], options).leftOut).toEqual([
+    expect(simulate(7, [...actions, { at: "4s", do: "restart", machine: "m4" }], options).actionWarnings).toEqual([
       expect.stringContaining("Healing stopped a shard once"),
     ]);
   });

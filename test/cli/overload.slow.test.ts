@@ -128,8 +128,8 @@ describe("a capacity of 300 searches a second", () => {
   });
 
   it("gives one warning if the limit of open requests hides the storm", () => {
-    const { leftOut } = runScenario(compileRun({ ...published({ maxOpen: 16 }), until: "8s" }));
-    expect(leftOut).toEqual([expect.stringContaining("can hide a retry storm")]);
+    const { actionWarnings } = runScenario(compileRun({ ...published({ maxOpen: 16 }), until: "8s" }));
+    expect(actionWarnings).toEqual([expect.stringContaining("can hide a retry storm")]);
   });
 });
 

@@ -69,7 +69,7 @@ describe("a real etcd cluster", () => {
   it.each(MEASURED.slice(0, caseCount(MEASURED.length, 1)))(
     "of %i members has a median election time within 5%% of the simulation's",
     (replicas, real) => {
-      const setting = { ...ETCD, replicas, alive: replicas - 1 };
+      const setting = { ...ETCD, replicas, liveCount: replicas - 1 };
       const { toMajorityVote } = summariseDowntime(seeds(150).map((seed) => runDowntimeTrial(setting, seed)));
       expect(Math.abs((toMajorityVote.p50 ?? 0) / real - 1)).toBeLessThan(0.05);
     },

@@ -50,7 +50,7 @@ describe("lost writes", () => {
     expect(kept?.message).toMatch(/^80 acknowledged writes are lost: only r1 and r2 had them\. /);
     expect(compared(scenario)).toMatchObject({ lost, missing });
     const extent = { end: scenario.until, lastSequence: 0, branch: 0 };
-    const playback = { runId: 1, isPlaying: false, playbackRate: 1, actualRate: 1, failure: undefined, extent };
+    const playback = { runId: 1, isPlaying: false, playbackRate: 1, actualRate: 1, runError: undefined, extent };
     const { counters, doomedWrites } = buildFrame(state, playback);
     expect(counters.acknowledgedWritesLost).toBeLessThan(lost);
     expect(counters.acknowledgedWritesLost + doomedWrites).toBe(lost);
@@ -94,7 +94,7 @@ describe("the report’s operations", () => {
   });
 
   it("include a warning for each skipped scripted request", () => {
-    const { report, leftOut } = runScenario(
+    const { report, actionWarnings } = runScenario(
       compileTestScenario({
         ...head,
         cluster: { ...leaderlessCluster, readQuorum: 3 },
@@ -108,7 +108,7 @@ describe("the report’s operations", () => {
       }),
     );
     expect(report.writes).toMatchObject({ attempted: 1, skipped: 1 });
-    expect(leftOut).toEqual([
+    expect(actionWarnings).toEqual([
       "c1 skipped the delete of coral at 2 s: it had reached its limit of open requests (16). Raise workload.maxInFlight to allow more.",
       "c2 skipped the search at 2 s: it had reached its limit of open requests (16). Raise workload.maxInFlight to allow more.",
     ]);

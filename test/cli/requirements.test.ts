@@ -126,7 +126,7 @@ describe("a scenario with requirements", () => {
     expect({ exitCode, reasons: reasons.length }).toEqual({ exitCode: 1, reasons: 2 });
 
     const scenario = scenarioOf({ ...calm, seed: 7, require: [{ events: { most: 1 } }] });
-    const tried = await runSeeds(scenario, { seeds: 2, host: "inline" }, []);
+    const tried = await runSeeds(scenario, { seedCount: 2, host: "inline" }, []);
     expect(tried.reports.map(({ seed }) => seed)).toEqual([7, 8]);
     expect(tried).toMatchObject({
       exitCode: 3,
@@ -145,7 +145,7 @@ describe("docs/guides/ci.md", () => {
     [3, 3, "unavailableSeconds is "],
   ])("gives the documented result for a write quorum of %i", async (writeQuorum, code, why) => {
     const scenario = scenarioOf({ ...file, cluster: { ...file.cluster, writeQuorum } });
-    const { exitCode, reasons } = await runSeeds(scenario, { seeds: 1, host: "inline" }, []);
+    const { exitCode, reasons } = await runSeeds(scenario, { seedCount: 1, host: "inline" }, []);
     expect(exitCode).toBe(code);
     expect(reasons.join("\n")).toContain(why);
   });

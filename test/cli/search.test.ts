@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { nextFraction, rngStream, Stream } from "../../src/base/rng.ts";
+import { nextFraction, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { InputError } from "../../src/cli/exit.ts";
 import { findNearestRows } from "../../src/cli/nearestRows.ts";
 import { readSearchOptions } from "../../src/cli/searchOptions.ts";
@@ -24,7 +24,7 @@ function save(name: string, bytes: Uint8Array): string {
 
 /** Generates seeded random vectors. */
 function rowsOf(count: number, dimension: number, seed: number): number[][] {
-  const state = rngStream(seed, Stream.workload);
+  const state = rngStream(seed, StreamKind.workload);
   return Array.from({ length: count }, () => Array.from({ length: dimension }, () => nextFraction(state) - 0.5));
 }
 

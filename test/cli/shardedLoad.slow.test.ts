@@ -57,7 +57,7 @@ function medianAtPeak(seed: number, routing: string): number {
     run.runUntil(at);
     run.command(command);
   }
-  run.sharded.onAnswer = ({ askedAt, endedAt }) => waits.push(toMillis(timeBetween(askedAt, endedAt)));
+  run.sharded.onAnswer = ({ startedAt, endedAt }) => waits.push(toMillis(timeBetween(startedAt, endedAt)));
   run.runUntil(peak.until);
   run.hash();
   return summarizeLatencies(waits).p50 ?? 0;

@@ -22,10 +22,10 @@ function writeScenario(parts: object): string {
 }
 
 /** Runs a scenario and checks that its summary fits a screen. `text` is the summary on a single line. */
-async function summarize(scenario: string | object, seeds?: number) {
+async function summarize(scenario: string | object, seedCount?: number) {
   const found = await findScenario(typeof scenario === "string" ? scenario : writeScenario(scenario), {});
   if (!found.ok) throw new Error(found.problem);
-  const tried = await runSeeds(found.value, { seeds, host: "inline" }, []);
+  const tried = await runSeeds(found.value, { seedCount, host: "inline" }, []);
   const summary = formatSimSummary("scenario.json", found.value, tried);
   const lines = summary.split("\n");
   expect(lines.length).toBeLessThanOrEqual(45);

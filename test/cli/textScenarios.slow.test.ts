@@ -37,7 +37,10 @@ async function exportRun(
   if (typeof dataset === "string") throw new Error("The file was not loaded.");
   const { runHash: hash, events } = runScenario(found.value).report;
   const scenario = JSON.stringify(
-    runToScenario({ ...found.value, modelVersion: MODEL_VERSION }, { at: seconds(2), hash, events, speed: 1 }),
+    runToScenario(
+      { ...found.value, modelVersion: MODEL_VERSION },
+      { at: seconds(2), hash, eventCount: events, speed: 1 },
+    ),
   );
   return { scenario, hash, saved: await saveWithVectors(copyOfTable(dataset)).blob.text() };
 }

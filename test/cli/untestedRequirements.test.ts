@@ -18,7 +18,7 @@ function simulate(parts: object): Promise<SeedResults> {
     until: "6s",
     ...parts,
   };
-  return runSeeds(compileTestScenario(file), { seeds: undefined, host: "inline" }, []);
+  return runSeeds(compileTestScenario(file), { seedCount: undefined, host: "inline" }, []);
 }
 
 async function expectUnmet(parts: object, reason: string): Promise<void> {

@@ -74,7 +74,7 @@ function ownRun(): RunInputs {
 }
 
 function contentOf(inputs: RunInputs): RunContent {
-  const moment = { at: seconds(4), events: undefined, hash: undefined };
+  const moment = { at: seconds(4), eventCount: undefined, hash: undefined };
   const nothing = { lesson: undefined, panel: undefined, view: undefined, branch: undefined };
   return {
     inputs,
@@ -98,9 +98,9 @@ describe("a run of loaded vectors", () => {
   it("starts with 90% of the rows on every replica, and clients write the rest", () => {
     const run = withMonitor(new InlineRun(ownRun().config, datasetByName(table.data)));
     run.runUntil(seconds(1));
-    for (const { status } of run.state.members) expect(status.vectorCount).toBeGreaterThan(85);
+    for (const { status } of run.state.replicas) expect(status.vectorCount).toBeGreaterThan(85);
     run.runUntil(seconds(60));
-    const held = new Set(run.replicas.get(run.state.members[0]?.id ?? expect.fail("no replica"))?.store.items.keys());
+    const held = new Set(run.replicas.get(run.state.replicas[0]?.id ?? expect.fail("no replica"))?.store.items.keys());
     expect([...held].some((id) => Number(id.slice(4)) >= 90)).toBe(true);
   });
 

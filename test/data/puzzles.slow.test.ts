@@ -127,13 +127,13 @@ describe.each(puzzleNames)("the puzzle %s", (name) => {
 
   it("is solved by its own solution, which needs all its moves, and has two hints and a reason", () => {
     const file = fileOf(name);
-    expect(outcomeOf(file)).toMatchObject({ isSolved: true, moves: file.moves });
+    expect(outcomeOf(file)).toMatchObject({ isSolved: true, moveCount: file.moves });
     expect(file.puzzle).toMatchObject({ hints: [expect.any(String), expect.any(String)], why: expect.any(String) });
     expect(compileTestScenario(file).warnings).toEqual([]);
   });
 
   it("is not solved by doing nothing", () => {
-    expect(outcomeOf(withMoves(name, []))).toMatchObject({ isSolved: false, moves: 0, ruleViolation: undefined });
+    expect(outcomeOf(withMoves(name, []))).toMatchObject({ isSolved: false, moveCount: 0, ruleViolation: undefined });
   });
 
   it.each(some(solve))("is also solved by %s", (_, moves) => {
@@ -170,7 +170,7 @@ describe("the judge", () => {
     const outcome = outcomeOf(withMoves("one-cut", [kill("r3"), { do: "pause", replica: "r4" }]));
     expect(outcome).toMatchObject({
       isSolved: false,
-      moves: 2,
+      moveCount: 2,
       ruleViolation: expect.stringContaining("only one move"),
     });
     expect(outcome.readings.at(-1)?.values[0]).toBeGreaterThan(5);
@@ -213,7 +213,7 @@ describe("a move", () => {
 });
 
 describe("sim", () => {
-  const sim = (file: unknown) => runSeeds(compileTestScenario(file), { seeds: undefined, host: "inline" }, []);
+  const sim = (file: unknown) => runSeeds(compileTestScenario(file), { seedCount: undefined, host: "inline" }, []);
 
   it("says that the puzzle in the manual is solved by its script", async () => {
     const manual = readRepositoryFile("docs/guides/writing-lessons.md");

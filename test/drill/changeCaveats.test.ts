@@ -49,9 +49,10 @@ it.each(PRESETS)("declares sourced caveats, or none, for each setting of $name t
   for (const group of preset.database.settings.groups) {
     const reading = readGroup(group, config, {});
     const alternatives = (reading && "values" in reading && group.listAlternatives?.(reading.values)) || [];
-    for (const { name, format, options, caveats } of listRows(group)) {
-      const isTried = format.choices || options.includes("cluster.replicas") || alternatives.some((one) => name in one);
-      if (isTried && options.length > 0) expect(caveats, name).toBeDefined();
+    for (const { name, format, optionPaths, caveats } of listRows(group)) {
+      const isTried =
+        format.choices || optionPaths.includes("cluster.replicas") || alternatives.some((one) => name in one);
+      if (isTried && optionPaths.length > 0) expect(caveats, name).toBeDefined();
       for (const { text, source } of caveats ?? []) {
         expect(text).toMatch(/^[A-Z].*\.$/);
         expect(source).toMatch(/^https:\/\/[^\s()]+$/);

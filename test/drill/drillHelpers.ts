@@ -15,10 +15,10 @@ export function expectReproducible(table: DrillTable) {
     const checked = checkScenario(JSON.parse(JSON.stringify(scenario)));
     const compiled = checked.ok ? compileScenario(checked.value) : checked;
     if (!compiled.ok) throw new Error(compiled.problem);
-    const { report, leftOut } = runScenario(compiled.value);
+    const { report, actionWarnings } = runScenario(compiled.value);
     const context = JSON.stringify(scenario);
     expect(readFigures(report, isolatedClients), context).toEqual(figures);
-    if (warning === undefined) expect(leftOut, context).toEqual([]);
+    if (warning === undefined) expect(actionWarnings, context).toEqual([]);
     if (isolatedClients.length === 0) expect(figures.writeOutageSeconds).toBe(report.clients.longestWriteOutageSeconds);
   }
 }

@@ -33,10 +33,10 @@ describe("the search for the shortest way to lose a write", () => {
       expect(search.trial.faults).toHaveLength(length);
       const compiled = compileScenario(search.trial.scenario);
       if (!compiled.ok) throw new Error(compiled.problem);
-      const { report, leftOut } = runScenario(compiled.value);
+      const { report, actionWarnings } = runScenario(compiled.value);
       expect(report.writes.lost).toBe(search.trial.lostWrites);
       expect(report.writes.lost).toBeGreaterThan(0);
-      expect(leftOut).toEqual([]);
+      expect(actionWarnings).toEqual([]);
     },
   );
 

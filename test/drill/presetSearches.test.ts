@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { runScenario } from "../../src/cli/headless.ts";
-import type { ActionFile } from "../../src/data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../../src/data/scenarios/actions/actionSchema.ts";
 import { findMatchingPreset } from "../../src/data/scenarios/databases/presetConfig.ts";
 import { compileScenario } from "../../src/data/scenarios/scenario.ts";
 import { configOfSetup, scenarioOfSetup } from "../../src/drill/clusterSetup.ts";
@@ -10,7 +10,7 @@ import { describeColumn } from "../../src/drill/drillAssumptions.ts";
 import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
 import { plan } from "./presetSearchesHelpers.ts";
 
-function countSearches(setup: ClusterSetup, actions: ActionFile[], until: string): number {
+function countSearches(setup: ClusterSetup, actions: EncodedAction[], until: string): number {
   const compiled = compileScenario({ ...scenarioOfSetup(setup), actions, until });
   if (!compiled.ok) throw new Error(compiled.problem);
   return runScenario(compiled.value).report.clients.searches.succeeded;
@@ -22,7 +22,7 @@ describe("a frozen node", () => {
       cluster: { replicas: 2, mode: "async", controller: { announcesDown: true } },
       workload: { hedgeAfter: "0s", loadBalancing: "roundRobin", searchesPerSecond: 6 },
     };
-    const actions: ActionFile[] = [
+    const actions: EncodedAction[] = [
       { at: "1s", do: "pause", replica: "r2", for: "6s" },
       { at: "7s", do: "pause", replica: "r1" },
     ];
@@ -34,7 +34,7 @@ it("an emptied Cassandra node answers only once it has streamed from another nod
   // Forwarded searches would also wait for the dead nodes.
   const cluster = { preset: "cassandra", leaderless: { forwardSearchesFor: "0s" } } as const;
   const setup: ClusterSetup = { cluster, workload: { searchesPerSecond: 6 } };
-  const actions: ActionFile[] = [
+  const actions: EncodedAction[] = [
     { at: "1ms", do: "crash", replica: "r3", silent: false },
     { at: "1ms", do: "crash", replica: "r2", silent: false, for: "4s" },
     { at: "1ms", do: "wipe", replica: "r1" },

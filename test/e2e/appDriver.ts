@@ -20,7 +20,7 @@ export async function openApp(page: Page): Promise<void> {
 export function createPausedLink(inputs: RunInputs, at: Micros, lesson?: string): string {
   return linkFragment({
     inputs,
-    moment: { at, events: undefined, hash: undefined },
+    moment: { at, eventCount: undefined, hash: undefined },
     speed: SLOW_RATE,
     isPlaying: false,
     lesson,

@@ -49,7 +49,7 @@ async function openWrite(
 ): Promise<void> {
   const link = linkFragment({
     inputs: compileInputs({ cluster: { ...cluster, replicas }, shards, workload: { clients: 3 }, actions: faults }),
-    moment: { at: seconds(2), events: undefined, hash: undefined },
+    moment: { at: seconds(2), eventCount: undefined, hash: undefined },
     speed: SLOW_RATE,
     isPlaying: false,
     lesson: undefined,

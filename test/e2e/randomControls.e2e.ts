@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { assertDefined } from "../../src/base/assert.ts";
-import { nextBelow, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
+import { type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { SINGLE_ATTEMPT } from "../support/timeouts.ts";
 import { chooseFromMainMenu, disableFullscreen, openPaused, resize } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
@@ -22,7 +22,7 @@ const TEXTS = ["2", "5", "0", "warm jacket"];
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 function pick<T>(rng: RngState, choices: readonly T[]): T {
-  return assertDefined(choices[nextBelow(rng, choices.length)], "a choice");
+  return assertDefined(choices[randomIntBelow(rng, choices.length)], "a choice");
 }
 
 function isUsable({ point, isDisabled, leavesPage }: VisibleControl): boolean {
@@ -133,7 +133,7 @@ for (const viewport of [
     baseURL,
     mishaps,
   }) => {
-    const rng = rngStream(SEED, Stream.faults, viewport.width);
+    const rng = rngStream(SEED, StreamKind.faults, viewport.width);
     const used: string[] = [];
     await context.route(
       ({ origin }) => `${origin}/` !== baseURL,
@@ -200,7 +200,7 @@ test.describe("the walk notices", () => {
 
   test("a page error", async ({ page, mishaps }) => {
     await page.setContent(`<button onclick="throw new Error('Broken')">Break</button>`);
-    const rng = rngStream(SEED, Stream.faults, 0);
+    const rng = rngStream(SEED, StreamKind.faults, 0);
     await operate(page, rng, pick(rng, await waitForUsableControls(page)));
     await expect.poll(() => mishaps.splice(0)).toEqual(["exception: Broken"]);
   });

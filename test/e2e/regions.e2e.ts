@@ -93,7 +93,7 @@ for (const { viewport, hasTouch, colorScheme } of [
         await page.getByRole("button", { name: "Start", exact: true }).click();
         await expect(page.locator(".stage-region")).toHaveCount(draft.rows.length);
         await expect(page.locator(".stage-replica")).toHaveCount(
-          draft.rows.reduce((sum, row) => sum + row.replicas, 0) || 5,
+          draft.rows.reduce((sum, row) => sum + row.replicaCount, 0) || 5,
         );
         // On a phone, two of these boxes are closer than a latency label is wide. The label then covers their borders.
         const isCramped = hasTouch && name === "Three regions, five replicas";

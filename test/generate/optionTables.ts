@@ -19,9 +19,9 @@ function formatValue(value: unknown): string {
   return `\`${isWord ? value : JSON.stringify(value).replaceAll(",", ", ")}\``;
 }
 
-function describeType(name: string, { check, range }: OptionField): string {
+function describeType(name: string, { schema, range }: OptionField): string {
   if (range) return `duration, ${range.min > 0 ? formatBound(range.min) : "up"} to ${formatBound(range.max)}`;
-  const { type, enum: choices, pattern, minimum, maximum, multipleOf } = z.toJSONSchema(check, { io: "input" });
+  const { type, enum: choices, pattern, minimum, maximum, multipleOf } = z.toJSONSchema(schema, { io: "input" });
   if (choices) return choices.map(formatValue).join(", ");
   if (pattern === DURATION_PATTERN.source) return "duration";
   if (minimum !== undefined && maximum !== undefined)
@@ -30,10 +30,10 @@ function describeType(name: string, { check, range }: OptionField): string {
   throw new Error(`The type of "${name}" does not follow from its validator. Give the option a "type".`);
 }
 
-function describeDefault({ facts, write }: OptionField): string {
-  if ("ifOmitted" in facts) return facts.ifOmitted;
+function describeDefault({ metadata, write }: OptionField): string {
+  if ("ifOmitted" in metadata) return metadata.ifOmitted;
   // The current spelling of an aliased option is never written.
-  return formatValue("neutral" in facts ? facts.neutral : (write(facts.default) ?? facts.default));
+  return formatValue("neutral" in metadata ? metadata.neutral : (write(metadata.default) ?? metadata.default));
 }
 
 export function renderOptionTable(shape: CodecShape): string {
@@ -41,9 +41,9 @@ export function renderOptionTable(shape: CodecShape): string {
     ["Option", "Type", "Default", "Description"],
     listOptionFields(shape).map(([name, field]) => [
       `\`${name}\``,
-      field.facts.type ?? describeType(name, field),
+      field.metadata.type ?? describeType(name, field),
       describeDefault(field),
-      field.facts.description,
+      field.metadata.description,
     ]),
   );
 }

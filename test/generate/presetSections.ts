@@ -71,8 +71,9 @@ function renderSettings(database: Database): readonly string[] {
         row.description,
         row.format.accepts,
         row.default === undefined ? "varies" : `\`${row.format.spell?.(row.default) ?? row.default}\``,
-        row.options.map((path, at) => `\`${path}\`${at === 0 && row.formula ? ` (${row.formula})` : ""}`).join(", ") ||
-          "nothing",
+        row.optionPaths
+          .map((path, at) => `\`${path}\`${at === 0 && row.formula ? ` (${row.formula})` : ""}`)
+          .join(", ") || "nothing",
       ]),
     ),
     ...(section === undefined ? [] : [`A name can also start with \`${section}\`.`]),

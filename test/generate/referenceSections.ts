@@ -54,10 +54,10 @@ function renderOptions(options: CliOptions): string {
   );
 }
 
-function renderExperiment({ name, description, flags, trials, example }: Experiment): string {
+function renderExperiment({ name, description, flags, trialCount, example }: Experiment): string {
   return [
     `### ${name}`,
-    `${description} By default, it runs ${trials.toLocaleString("en")} trials of each case.`,
+    `${description} By default, it runs ${trialCount.toLocaleString("en")} trials of each case.`,
     ...(Object.keys(flags).length === 0 ? [] : [renderOptions(flags)]),
     `\`\`\`sh\nnpx --no-install replicascope experiment ${name} ${example}\n\`\`\``,
   ].join("\n\n");

@@ -66,7 +66,7 @@ describe("the comparison service", () => {
       "leaderless",
     ]);
     for (const frame of frames) {
-      expect(frame).toMatchObject({ virtualNow: seconds(7), isPlaying: true, playbackRate: 0.05, failure: undefined });
+      expect(frame).toMatchObject({ virtualNow: seconds(7), isPlaying: true, playbackRate: 0.05, runError: undefined });
       expect(frame.replicas[0]?.alive).toBe(false);
       expect([frame.events, frame.lanes, frame.writes]).toEqual([[], [], []]);
     }

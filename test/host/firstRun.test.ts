@@ -16,7 +16,7 @@ describe("the first run", () => {
     const { state } = replay(defaultInputs(), products, seconds(125));
     expect(monitorOf(state).leaderships).toMatchObject([{ replicaId: 1, term: 1, to: undefined }]);
     expect(monitorOf(state).leaderships[0]?.from).toBeLessThan(FIRST_RUN_START_TIME);
-    expect(state.members.map(({ status }) => status.currentTerm)).toEqual([1, 1, 1]);
+    expect(state.replicas.map(({ status }) => status.currentTerm)).toEqual([1, 1, 1]);
     expect(clientFiguresOf(state)).toMatchObject({
       writes: { failed: 0, succeededLate: 0, skipped: 0 },
       searches: { skipped: 0 },

@@ -14,9 +14,9 @@ const QUORUM = { cluster: { replicas: 3, mode: "quorum", leader: "r1" } };
 
 /** Traces the run again without any checkpoint, in the smallest slices. */
 async function traceAfresh({ session, store, item }: ItemWalk) {
-  const { inputs, at, events } = await session.query("progress");
+  const { inputs, at, eventCount } = await session.query("progress");
   const dataset = datasetByName(inputs.config.workload.dataset);
-  const moment = { at, events, hash: store.getState().runHash };
+  const moment = { at, eventCount, hash: store.getState().runHash };
   expect(replay(inputs, dataset, moment).hash()).toBe(moment.hash);
   const follower = new ItemFollower(PRODUCT, inputs, dataset, systemClock);
   for (;;) {
@@ -37,7 +37,7 @@ describe("a followed item", () => {
     expect(await traceAfresh(walk)).toEqual(walk.item);
     await walk.session.seek(seconds(busySeconds + 1));
     // A timeline takes a checkpoint every 5,000 events.
-    expect((await walk.session.query("progress")).events).toBeGreaterThan(5_000);
+    expect((await walk.session.query("progress")).eventCount).toBeGreaterThan(5_000);
     await walk.give({ kind: "restart", replicaId: replicaId(3) });
     await walk.read(3);
     await walk.step();

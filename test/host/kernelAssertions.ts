@@ -1,7 +1,7 @@
 /** Assertions that compare the SIMD and scalar kernels, shared by the Node and browser tests. */
 import { expect } from "vitest";
 import { assertDefined } from "../../src/base/assert.ts";
-import { nextFraction, rngStream, Stream } from "../../src/base/rng.ts";
+import { nextFraction, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { compileSimdKernel } from "../../src/host/kernel.ts";
 import { scalarKernel } from "../../src/model/vector/dotProductKernel.ts";
 import { ItemMatrix } from "../../src/model/vector/matrix.ts";
@@ -28,7 +28,7 @@ export function expectSameBits(seed: number, dimension: number, size: number): v
 /** Covers the code path for matrices larger than the CPU cache, which reads four regions at once. */
 export function expectSameBitsOfManyRows(seed: number): void {
   const [stride, count] = [1_024, 4_099];
-  const rng = rngStream(seed, Stream.workload);
+  const rng = rngStream(seed, StreamKind.workload);
   const numbers = Float32Array.from({ length: stride * (count + 1) }, () => nextFraction(rng) - 0.5);
   const [scalar, simd] = [scalarKernel(), simdKernel()].map((kernel) => {
     const memory = kernel.memory(numbers.length + count);
@@ -42,7 +42,7 @@ export function expectSameBitsOfManyRows(seed: number): void {
 
 /** Asserts exact quantized dot products, including the largest one possible for the query. */
 export function expectSameDots(seed: number, stride: number, count: number): void {
-  const rng = rngStream(seed, Stream.workload);
+  const rng = rngStream(seed, StreamKind.workload);
   const room = Math.ceil(count / 4) * 4;
   const [query, codes, dots] = [0, stride / 2, stride / 2 + (room * stride) / 4] as const;
   // Scale the query so that no sum overflows 32 bits.

@@ -31,8 +31,8 @@ export function testMembershipChanges(
       await session.open(inputs, ZERO);
       await session.runTo(end);
       expect(await session.query("hashNow")).toEqual(atEnd);
-      const { replicas, failure } = await session.pull();
-      expect([failure, subject.machines()]).toEqual([undefined, replicas.filter(({ alive }) => alive).length]);
+      const { replicas, runError } = await session.pull();
+      expect([runError, subject.machines()]).toEqual([undefined, replicas.filter(({ alive }) => alive).length]);
       await session.query("holdings", INITIAL_HOLDINGS_CURSOR);
       await session.seek(middle);
       expect(await session.query("hashNow")).toEqual(there);

@@ -53,7 +53,7 @@ describe("a slow open", () => {
     expect(await session.command({ kind: "crash", replicaId: replicaId(1) })).toMatchObject({ isAccepted: false });
     await session.cancelOpening();
     expect(await opened).toBe(false);
-    expect(await session.pull()).toMatchObject({ loadProgress: undefined, failure: undefined });
+    expect(await session.pull()).toMatchObject({ loadProgress: undefined, runError: undefined });
     expect(await session.query("hashNow")).toEqual(before);
     expect(await session.command({ kind: "crash", replicaId: replicaId(1) })).toMatchObject({ isAccepted: true });
   });

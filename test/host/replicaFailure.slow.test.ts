@@ -33,7 +33,7 @@ async function aSession(host: InlineHost | PortHost): Promise<HostedSession> {
 async function pullFailure(session: HostedSession) {
   for (;;) {
     const frame = await session.pull();
-    if (frame.failure !== undefined) return frame;
+    if (frame.runError !== undefined) return frame;
     await new Promise((resolve) => setTimeout(resolve));
   }
 }
@@ -43,10 +43,10 @@ describe("a session whose replica throws", () => {
     const host = new FragileHost();
     const session = await aSession(host);
     host.broken = true;
-    const { failure, isPlaying, virtualNow, actualRate } = await pullFailure(session);
-    expect(failure).toMatchObject({ replicaId: 2, at: virtualNow, seed: FIRST_SEED, message: "the log has a gap" });
-    expect(failure?.trace).toHaveLength(20);
-    expect(failure?.trace[0]).toMatch(/^\d+ us [rc]\d /);
+    const { runError, isPlaying, virtualNow, actualRate } = await pullFailure(session);
+    expect(runError).toMatchObject({ replicaId: 2, at: virtualNow, seed: FIRST_SEED, message: "the log has a gap" });
+    expect(runError?.trace).toHaveLength(20);
+    expect(runError?.trace[0]).toMatch(/^\d+ us [rc]\d /);
     expect({ isPlaying, reachedRate: actualRate }).toEqual({ isPlaying: false, reachedRate: 0 });
   });
 
@@ -75,7 +75,7 @@ describe("a session whose replica throws", () => {
     const { inputs, at } = await session.inputs();
     await session.open(inputs, at);
     const frame = await pullUntil(session, ({ virtualNow }) => virtualNow > at);
-    expect(frame).toMatchObject({ isPlaying: true, failure: undefined });
+    expect(frame).toMatchObject({ isPlaying: true, runError: undefined });
     expect(frame.replicas.map(({ alive }) => alive)).toEqual([true, true, false]);
   });
 
@@ -85,7 +85,7 @@ describe("a session whose replica throws", () => {
     const broken = { ...defaultInputs(), config: { ...config, cluster: { ...config.cluster, replicaCount: 99 } } };
     const { runId } = await session.pull();
     await expect(session.open(broken, FIRST_RUN_START_TIME)).rejects.toThrow("no replica number 51");
-    expect(await session.pull()).toMatchObject({ runId, isPlaying: true, failure: undefined });
+    expect(await session.pull()).toMatchObject({ runId, isPlaying: true, runError: undefined });
   });
 });
 
@@ -99,7 +99,7 @@ describe("a session whose replica is behind a port", () => {
     await session.pause();
     await session.command({ kind: "crash", replicaId: replicaId(1) });
     expect(await session.command({ kind: "restart", replicaId: replicaId(1) })).toMatchObject({ isAccepted: false });
-    expect((await session.pull()).failure).toMatchObject({ replicaId: 1, seed: FIRST_SEED });
+    expect((await session.pull()).runError).toMatchObject({ replicaId: 1, seed: FIRST_SEED });
   });
 
   it("times out on a silent replica and leaves no pending calls", async () => {
@@ -108,8 +108,8 @@ describe("a session whose replica is behind a port", () => {
     const host = new PortHost(supply, [], 500);
     const session = await aSession(host);
     silent = true;
-    const { failure } = await pullFailure(session);
-    expect(failure?.message).toMatch(/^r\d: no answer came$/);
+    const { runError } = await pullFailure(session);
+    expect(runError?.message).toMatch(/^r\d: no answer came$/);
     expect(host.inFlight).toBe(0);
     silent = false;
     await session.open(defaultInputs(), FIRST_RUN_START_TIME);
@@ -129,7 +129,7 @@ describe("a session whose replica is behind a port", () => {
       terminate: (worker) => channels.terminate(worker),
     });
     const session = await aSession(host);
-    expect((await session.pull()).failure).toMatchObject({
+    expect((await session.pull()).runError).toMatchObject({
       replicaId: 3,
       message: "r3: its script could not be run",
     });
@@ -142,7 +142,7 @@ describe("a session whose replica is behind a port", () => {
       terminate: () => Promise.resolve(),
     };
     const session = await aSession(new PortHost(noWorkers));
-    expect((await session.pull()).failure).toMatchObject({ replicaId: 1, message: "too many workers" });
+    expect((await session.pull()).runError).toMatchObject({ replicaId: 1, message: "too many workers" });
   });
 
   it("rejects pending calls when the session closes", async () => {

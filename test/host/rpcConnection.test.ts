@@ -133,6 +133,6 @@ describe("the event loop", () => {
     vi.useRealTimers();
     page.resolve();
     expect(await isOpen).toBe(true);
-    expect((await loop.call((api) => api.pull(0))).failure).toBeUndefined();
+    expect((await loop.call((api) => api.pull(0))).runError).toBeUndefined();
   });
 });

@@ -55,7 +55,7 @@ export async function pullUntil(session: ControllableSession, what: (frame: Fram
   for (let pulls = 0; pulls < 20_000; pulls += 1) {
     const frame = await session.pull();
     if (what(frame)) return frame;
-    if (frame.failure !== undefined) throw new Error(`the run failed: ${frame.failure.message}`);
+    if (frame.runError !== undefined) throw new Error(`the run failed: ${frame.runError.message}`);
     await new Promise((resolve) => setTimeout(resolve));
   }
   throw new Error("it was never seen");
@@ -101,7 +101,7 @@ export function describeSessionContract(
     it("opens at virtual 5 s with a leader and the dataset on every replica", async () => {
       const { session, machines } = await anOpenSession();
       const frame = await session.pull();
-      expect(frame).toMatchObject({ virtualNow: FIRST_RUN_START_TIME, isPlaying: false, failure: undefined });
+      expect(frame).toMatchObject({ virtualNow: FIRST_RUN_START_TIME, isPlaying: false, runError: undefined });
       expect(findLeader(frame)).toMatchObject({ status: { currentTerm: 1 } });
       for (const { status } of frame.replicas) expect(status.vectorCount).toBeGreaterThan(200);
       expect(machines()).toBe(3);
@@ -273,7 +273,7 @@ export function describeSessionContract(
       await expect(session.query("search", new Float32Array(3), 3)).rejects.toThrow("The vector has 3 numbers");
       await expect(session.query("search", new Float32Array(256), 3)).rejects.toThrow("length zero");
       await expect(session.query("search", new Float32Array(256).fill(1), 0)).rejects.toThrow("1 to 100 items");
-      expect((await session.pull()).failure).toBeUndefined();
+      expect((await session.pull()).runError).toBeUndefined();
     });
 
     const wrong: readonly (readonly [string, Command])[] = [
@@ -328,7 +328,7 @@ export function describeSessionContract(
       const { counters } = await frameAt(session, seconds(20));
       await session.step();
       const frame = await session.pull();
-      expect(frame).toMatchObject({ counters, failure: undefined });
+      expect(frame).toMatchObject({ counters, runError: undefined });
       expect(frame.virtualNow).toBeGreaterThan(seconds(20));
     });
 

@@ -50,7 +50,7 @@ async function preview(session: HostedSession, like: Item, client = C1): Promise
 async function send(session: HostedSession, like: Item, client = C1): Promise<Answer> {
   await run(session, { kind: "search", client, values: like.embedding.values, k: K });
   const answer = assertDefined((await session.pull()).sharded?.lastUserSearch, "an answer");
-  return { ...answer, items: assertDefined(await session.query("mergedItems", answer.number), "its items") };
+  return { ...answer, items: assertDefined(await session.query("mergedItems", answer.searchNumber), "its items") };
 }
 
 function summarize({ outcome, neighbours, missing, trueNearest, parts, items }: Answer): object {

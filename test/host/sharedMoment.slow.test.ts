@@ -98,7 +98,7 @@ it("opens a link of version 0.6 in which a pause has ended in only one shard", a
   const inputs = compileInputs({ ...SHARDS, actions: [{ at: "500ms", do: "pause", machine: "m1", lasts: "100ms" }] });
   const run = replay(inputs, datasetByName(inputs.config.workload.dataset), micros(INSTANT - 1));
   run.step();
-  const moment = { at: run.at, events: run.totalEvents, hash: run.hash() };
+  const moment = { at: run.at, eventCount: run.totalEvents, hash: run.hash() };
   run.alignShards?.();
   expect(run.hash()).not.toBe(moment.hash);
   const content = { ...createPausedRunContent(inputs, INSTANT), moment };

@@ -15,7 +15,7 @@ async function hashWith(relay: MessageInterceptor): Promise<string> {
   await session.pause();
   await session.open(defaultInputs(), FIRST_RUN_START_TIME);
   await session.runTo(END);
-  expect((await session.pull()).failure).toBeUndefined();
+  expect((await session.pull()).runError).toBeUndefined();
   return (await session.query("hashNow")).runHash;
 }
 

@@ -86,7 +86,7 @@ describe("the page's session", () => {
     const session = await aPage();
     expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
     const frame = await session.pull();
-    expect(frame).toMatchObject({ isPlaying: true, playbackRate: 1, failure: undefined });
+    expect(frame).toMatchObject({ isPlaying: true, playbackRate: 1, runError: undefined });
     expect(findLeader(frame)).toMatchObject({ replicaId: 1, status: { currentTerm: 1 } });
     await pullUntil(session, ({ virtualNow }) => virtualNow > FIRST_RUN_START_TIME);
   });
@@ -97,7 +97,7 @@ describe("the page's session", () => {
       live.loseNext(name);
       const session = await aPage();
       const frame = await pullUntil(session, ({ virtualNow }) => virtualNow > FIRST_RUN_START_TIME);
-      expect(frame.failure).toBeUndefined();
+      expect(frame.runError).toBeUndefined();
       expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
     },
   );
@@ -117,9 +117,9 @@ describe("the page's session", () => {
   it("reports a failed replica worker and can reopen the run", async () => {
     const session = await aPage();
     live.raiseError("r2", "out of memory");
-    const { failure, isPlaying } = await pullUntilFailure(session);
-    expect(failure).toMatchObject({ replicaId: 2, seed: 47, message: "r2: out of memory" });
-    expect(failure?.trace.length).toBeGreaterThan(0);
+    const { runError, isPlaying } = await pullUntilFailure(session);
+    expect(runError).toMatchObject({ replicaId: 2, seed: 47, message: "r2: out of memory" });
+    expect(runError?.trace.length).toBeGreaterThan(0);
     expect(isPlaying).toBe(false);
     expect(await session.command({ kind: "heal" })).toMatchObject({ isAccepted: false, problem: { field: "run" } });
     await session.open(defaultInputs(), FIRST_RUN_START_TIME);
@@ -138,7 +138,7 @@ describe("the page's session", () => {
     expect(live.names).toEqual([]);
     const frame = await session.pull();
     expect(frame).toMatchObject({ virtualNow: last.virtualNow, isPlaying: false, replicas: last.replicas, events: [] });
-    expect(frame.failure).toMatchObject({ replicaId: undefined, message: "the event loop: out of memory" });
+    expect(frame.runError).toMatchObject({ replicaId: undefined, message: "the event loop: out of memory" });
     await expect(session.query("search", new Float32Array(256).fill(1), 3)).rejects.toThrow("out of memory");
     await session.step();
     expect(await session.command({ kind: "heal" })).toMatchObject({ isAccepted: false, problem: { field: "run" } });
@@ -146,7 +146,7 @@ describe("the page's session", () => {
     await session.setPlaybackRate(0.5);
     await session.open(inputs, at);
     expect(live.names).toEqual(["event loop", "r1", "r2"]);
-    expect(await session.pull()).toMatchObject({ isPlaying: false, playbackRate: 0.5, failure: undefined });
+    expect(await session.pull()).toMatchObject({ isPlaying: false, playbackRate: 0.5, runError: undefined });
     expect(await session.query("hashNow")).toEqual({ at: last.virtualNow, runHash: last.runHash });
     // The new worker must resend everything.
     const anew = await session.query("holdings", holdings.cursor);
@@ -249,8 +249,8 @@ describe("replica workers driven from the main thread", () => {
     // Wait until the main thread is queued on every worker's lock.
     await expect.poll(async () => (await navigator.locks.query()).pending?.length).toBe(3);
     live.kill("r3");
-    const { failure } = await pullUntilFailure(session);
-    expect(failure).toMatchObject({ replicaId: 3, message: "r3: its worker ended" });
+    const { runError } = await pullUntilFailure(session);
+    expect(runError).toMatchObject({ replicaId: 3, message: "r3: its worker ended" });
     expect(host.inFlight).toBe(0);
     await session.open(defaultInputs(), FIRST_RUN_START_TIME);
     await pullUntil(session, ({ virtualNow }) => virtualNow > seconds(5.2));
@@ -261,7 +261,7 @@ describe("replica workers driven from the main thread", () => {
 async function pullUntilFailure(session: Pick<PageSession, "pull">) {
   for (;;) {
     const frame = await session.pull();
-    if (frame.failure !== undefined) return frame;
+    if (frame.runError !== undefined) return frame;
   }
 }
 

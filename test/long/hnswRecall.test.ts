@@ -5,7 +5,7 @@ import { compileSimdKernel } from "../../src/host/kernel.ts";
 import type { Item } from "../../src/model/protocol/item.ts";
 import { scalarKernel } from "../../src/model/vector/dotProductKernel.ts";
 import { HnswGraph } from "../../src/model/vector/hnsw.ts";
-import { createJournal } from "../../src/model/vector/hnswInsertionLog.ts";
+import { createInsertionLog } from "../../src/model/vector/hnswInsertionLog.ts";
 import { ItemMatrix } from "../../src/model/vector/matrix.ts";
 import { clusteredItems, itemsFromEmbeddings } from "../support/clusteredVectors.ts";
 import { embeddings } from "../support/vectors.ts";
@@ -19,7 +19,7 @@ function recall(all: readonly Item[], seed: number): number {
   const [queries, items] = [all.slice(0, QUERIES), all.slice(QUERIES)];
   const kernels = compileSimdKernel() ?? scalarKernel;
   const graph = new HnswGraph(kernels(), DIMENSION, { m: 16, efConstruction: 128 });
-  graph.syncWith(createJournal(items, rngStream(seed, 1)).insertions, Number.POSITIVE_INFINITY);
+  graph.syncWith(createInsertionLog(items, rngStream(seed, 1)).insertions, Number.POSITIVE_INFINITY);
   const matrix = new ItemMatrix(kernels(), items);
   let hits = 0;
   for (const { embedding } of queries) {

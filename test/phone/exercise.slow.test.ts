@@ -56,14 +56,14 @@ function setUpExercise() {
   const classSession = {
     connection: "open",
     addresses: ["http://laptop/v"],
-    here: 3,
+    phoneCount: 3,
     isDoorOpen: true,
     showsCode: false,
   } as const;
   const lecture = {
     id,
     isBlack: false,
-    began: 0,
+    beganAt: 0,
     timedLesson: undefined,
     timetableStart: undefined,
     votes: {},
@@ -121,7 +121,7 @@ it("simulates each submission once, keeps a phone's first one, and hides results
   recordSubmissions(store, rosterOf(turn().id, [{ action: 2, step: 0 }]));
   const measureExercises = vi.fn(measureExercisesInline);
   const stop = computeExerciseOutcomes({ store, measureExercises });
-  await vi.waitFor(() => expect(groupExerciseResults(turn())).toMatchObject([{ press, runs: 2 }]));
+  await vi.waitFor(() => expect(groupExerciseResults(turn())).toMatchObject([{ press, runCount: 2 }]));
   stop();
   expect(measureExercises.mock.calls.map(([runs]) => runs.length)).toEqual([1 + getSampleSubmissions(turn()).length]);
   expect(buildLectureView(store.getState())).toMatchObject({
@@ -191,7 +191,7 @@ it("compares the actions at equal times, whenever the students took them", () =>
     "Kill r1: 10 orders lost, 20 orders refused",
     "No action: 30 orders lost, 5 orders refused",
   ]);
-  expect(groupExerciseResults(turn()).map(({ runs }) => runs)).toEqual([2, 1]);
+  expect(groupExerciseResults(turn()).map(({ runCount }) => runCount)).toEqual([2, 1]);
   expect(summarize([20, 2, 40]).title).toBe("“Kill r1” means fewer orders lost, but more orders refused.");
   expect(summarize([2, 2, 5]).title).toBe("Orders lost: 2 to 26. Orders refused: 2 to 9.");
 });

@@ -78,11 +78,17 @@ it("keeps the shop in the lesson on stale reads closed from the partition until 
   const begun = await initialLessonProgress(scenario);
   const id = "lecture-1";
   if (!isLectureId(id)) throw new Error("That should be an id.");
-  const classSession = { connection: "open", addresses: [], here: 1, isDoorOpen: true, showsCode: false } as const;
+  const classSession = {
+    connection: "open",
+    addresses: [],
+    phoneCount: 1,
+    isDoorOpen: true,
+    showsCode: false,
+  } as const;
   const lecture = {
     id,
     isBlack: false,
-    began: 0,
+    beganAt: 0,
     timedLesson: undefined,
     timetableStart: undefined,
     votes: {},

@@ -58,13 +58,13 @@ async function compare(
   if (!(await runBatch(batch, request.jobs ?? batch.database.jobs, host)))
     report("This machine is overloaded even with one run at a time. Stop other work on it, or use a smaller cluster.");
   const recording = buildRecording(batch, store, versions);
-  const scores = scoreRecording({ name: recording.about, ...recording }, request.seeds);
+  const scores = scoreRecording({ name: recording.about, ...recording }, request.seedCount);
   return { recording, scores, omitted: batch.omitted, missingRuns: countMissing() };
 }
 
 async function main(args: readonly string[]): Promise<number> {
   const request = readRealOptions(args);
-  const { columns, seeds } = planDrill(buildDrillClusters(request), request.seeds);
+  const { columns, seeds } = planDrill(buildDrillClusters(request), request.seedCount);
   const batches = columns.map((column) => planBatch(column, request));
   warn([...new Set(columns.flatMap(({ warnings }) => warnings))].map(removeControlCharacters));
   if (request.predict !== undefined) {

@@ -43,9 +43,9 @@ function runAt(inputs: RunInputs, to: SeekDestination): Run {
 }
 
 /** Returns the hash at the saved position, which may lie between simultaneous events. */
-function hashOf({ inputs, moment: { at, events = 0 } }: RunContent): string {
+function hashOf({ inputs, moment: { at, eventCount = 0 } }: RunContent): string {
   const run = runAt(inputs, at);
-  return (run.totalEvents < events ? runAt(inputs, { totalEvents: totalEvents(events) }) : run).hash();
+  return (run.totalEvents < eventCount ? runAt(inputs, { totalEvents: totalEvents(eventCount) }) : run).hash();
 }
 
 /** A virtual time as the page shows it. */

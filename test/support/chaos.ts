@@ -5,13 +5,13 @@
 import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
 import {
-  nextBelow,
   nextBetween,
   nextChance,
   nextFraction,
   type RngState,
+  randomIntBelow,
   rngStream,
-  Stream,
+  StreamKind,
 } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis, ZERO } from "../../src/base/units.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
@@ -37,7 +37,7 @@ interface Plan {
 
 /** Picks one of `choices` uniformly at random. */
 export function pick<T>(rng: RngState, choices: readonly T[]): T {
-  return assertDefined(choices[nextBelow(rng, choices.length)], "a choice");
+  return assertDefined(choices[randomIntBelow(rng, choices.length)], "a choice");
 }
 
 function crash(plan: Plan): Command | undefined {
@@ -57,7 +57,7 @@ function restart(plan: Plan): Command | undefined {
 
 function partition(plan: Plan): Command {
   const groups: Address[][] = [[], []];
-  for (const member of plan.members) assertDefined(groups[nextBelow(plan.rng, 2)], "a group").push(member);
+  for (const member of plan.members) assertDefined(groups[randomIntBelow(plan.rng, 2)], "a group").push(member);
   return { kind: "partition", groups: groups.filter((group) => group.length > 0) };
 }
 
@@ -95,7 +95,7 @@ function cut(plan: Plan): Command {
 
 /** The thresholds are cumulative percentages. */
 function pickFault(plan: Plan): Command | undefined {
-  const choice = nextBelow(plan.rng, 100);
+  const choice = randomIntBelow(plan.rng, 100);
   if (choice < 18) return crash(plan);
   if (choice < 42) return restart(plan);
   if (choice < 58) return partition(plan);
@@ -122,14 +122,14 @@ export function chaosCommands(seed: number, options: ChaosOptions): readonly Tim
   const { replicaCount, clients, until, modes = [] } = options;
   const replicas = replicaIds(replicaCount);
   const plan: Plan = {
-    rng: rngStream(seed, Stream.faults),
+    rng: rngStream(seed, StreamKind.faults),
     replicas,
     members: [...replicas, ...clientIds(clients)],
     dead: new Set(),
     overridden: new Map(),
   };
-  const switches = rngStream(seed, Stream.faults, 1);
-  const handovers = rngStream(seed, Stream.faults, 2);
+  const switches = rngStream(seed, StreamKind.faults, 1);
+  const handovers = rngStream(seed, StreamKind.faults, 2);
   const commands: TimedCommand[] = [];
   // The first fault may come before the first election.
   for (let at = ZERO; ; ) {

@@ -52,7 +52,7 @@ export class DiskHistory {
   readonly #texts = new Map<string, Set<StoredVersion>>();
 
   look({ state }: InlineRun): void {
-    for (const { id, disk } of state.members) {
+    for (const { id, disk } of state.replicas) {
       for (const stored of [...(disk.leaderlessDisk?.versions.values() ?? [])].flat()) {
         const known = this.#texts.get(stored.id);
         if (known === undefined) this.#texts.set(stored.id, new Set([stored]));
@@ -102,7 +102,7 @@ export class QuorumHistory {
   look({ state }: InlineRun): void {
     const quorumSize = replicasToAcknowledge(currentClusterConfig(state));
     if (this.#since.at(-1)?.quorumSize !== quorumSize) this.#since.push({ at: state.now, quorumSize });
-    for (const { id, alive } of state.members) {
+    for (const { id, alive } of state.replicas) {
       if (alive) this.#atDeath.delete(id);
       else if (!this.#atDeath.has(id)) this.#atDeath.set(id, quorumSize);
     }
@@ -218,7 +218,7 @@ export class ClusterOracle {
   /** The replicas that vote now. */
   get members() {
     const { state } = this.run;
-    return state.members.filter(({ id }) => membershipOf(state, id) === "voter");
+    return state.replicas.filter(({ id }) => membershipOf(state, id) === "voter");
   }
 
   get total(): number {
@@ -242,7 +242,7 @@ export class ClusterOracle {
   }
 
   member(id: ReplicaId) {
-    return assertDefined(this.run.state.members[id - 1], "a server");
+    return assertDefined(this.run.state.replicas[id - 1], "a server");
   }
 
   isAlive(id: ReplicaId): boolean {
@@ -316,7 +316,7 @@ export class ClusterOracle {
 
   /** Every replica that acts as leader, highest term first. */
   get leaders(): readonly ReplicaId[] {
-    const leading = this.run.state.members.filter(({ id }) => this.isLeading(id)).map(({ id }) => id);
+    const leading = this.run.state.replicas.filter(({ id }) => this.isLeading(id)).map(({ id }) => id);
     return leading.sort((a, b) => this.term(b) - this.term(a));
   }
 

@@ -1,6 +1,6 @@
 /** Generates vectors that form clusters, as real embeddings do, for tests of the approximate index. */
 import { assertDefined } from "../../src/base/assert.ts";
-import { nextBelow, nextFraction, type RngState, rngStream } from "../../src/base/rng.ts";
+import { nextFraction, type RngState, randomIntBelow, rngStream } from "../../src/base/rng.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { Embedding, Item } from "../../src/model/protocol/item.ts";
 import { createEmbedding, unitVector } from "../../src/model/vector/embedding.ts";
@@ -26,7 +26,7 @@ export function clusteredEmbeddings(
     Float32Array.from({ length: dimension }, () => nextRoughlyNormal(rng)),
   );
   const all = Array.from({ length: skip + count }, () => {
-    const centre = assertDefined(centres[nextBelow(rng, CLUSTERS)], "a centre");
+    const centre = assertDefined(centres[randomIntBelow(rng, CLUSTERS)], "a centre");
     return unitVector(centre.map((value) => value + spread * nextRoughlyNormal(rng)));
   });
   return all.slice(skip).map(createEmbedding);

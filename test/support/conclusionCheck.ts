@@ -50,12 +50,15 @@ function findSubjects(sentence: string | undefined, runs: readonly NamedRun[]): 
 function canLoseWrites({
   run: {
     settings: { mode, writeQuorum },
-    voters,
+    voterCount,
   },
 }: NamedRun): boolean {
-  return { asynchronous: true, quorum: writeQuorum <= voters / 2, synchronous: false, leaderless: writeQuorum === 1 }[
-    mode
-  ];
+  return {
+    asynchronous: true,
+    quorum: writeQuorum <= voterCount / 2,
+    synchronous: false,
+    leaderless: writeQuorum === 1,
+  }[mode];
 }
 
 /** Lists the errors in a conclusion. Empty if it is true of `runs`. */

@@ -7,7 +7,7 @@ import { type Micros, millis, seconds } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import type { ClusterState } from "../../src/model/cluster/state.ts";
 import { isDisconnected } from "../../src/model/network/network.ts";
-import { silenceLimitOf } from "../../src/model/protocol/config/effectiveConfig.ts";
+import { silenceTimeoutOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
 import { findSkipTarget } from "../../src/view/store/controller/countdowns.ts";
@@ -17,15 +17,15 @@ const parseNames = (text = ""): readonly ReplicaId[] =>
   [...text.matchAll(/r(\d+)/g)].map(([, id]) => replicaId(Number(id)));
 
 export function formatStory({
-  sentence,
+  headline,
   reason,
   secondaryButton,
   question,
-  step,
+  button,
   note,
   alternativeButton,
 }: Story): string {
-  return [sentence, reason, secondaryButton?.label, question, step?.label, note, alternativeButton?.label]
+  return [headline, reason, secondaryButton?.label, question, button?.label, note, alternativeButton?.label]
     .filter(Boolean)
     .join(" | ");
 }
@@ -46,7 +46,7 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
   const options = assertDefined(state.config.cluster.controller, "its options");
   const member = (id: ReplicaId) =>
     assertDefined(
-      state.members.find((one) => one.id === id),
+      state.replicas.find((one) => one.id === id),
       "a member",
     );
   const isCut = (a: Address, b: Address) => isDisconnected(state.network, a, b) || isDisconnected(state.network, b, a);
@@ -81,7 +81,7 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
     ["are at risk", () => isCut(assignment.leader, CONTROLLER) || group?.election !== undefined],
     [
       `has stopped waiting for ${NAMES}`,
-      (ids) => state.members.some((one) => ids.every((id) => one.status.dropped?.includes(id))),
+      (ids) => state.replicas.some((one) => ids.every((id) => one.status.dropped?.includes(id))),
     ],
     ["r\\d+ now leads", ([id]) => id === assignment.leader],
     ["clients stay with r\\d+", ([id]) => state.clients.some(({ believedLeader }) => believedLeader === id)],
@@ -109,14 +109,16 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
     ["lease", () => options.lease !== undefined],
     [
       "([\\d.,]+ \\w+) of (silence|lag)",
-      (_, [, span, kind]) => span === formatDuration(kind === "lag" ? options.maxLag : silenceLimitOf(options)),
+      (_, [, span, kind]) => span === formatDuration(kind === "lag" ? options.maxLag : silenceTimeoutOf(options)),
     ],
   ]);
-  const { sentence, reason, question = "", secondaryButton, step, alternativeButton, note } = story;
+  const { headline, reason, question = "", secondaryButton, button: step, alternativeButton, note } = story;
   const buttons = [secondaryButton, step, alternativeButton].flatMap((button) => button ?? []);
   const flaws = [
-    ...buttons.map(({ action }) => action.kind === "give" && validateUserCommand(state, action.commands[0])?.message),
-    (sentence.length > 60 ||
+    ...buttons.map(
+      ({ action }) => action.kind === "sendCommands" && validateUserCommand(state, action.commands[0])?.message,
+    ),
+    (headline.length > 60 ||
       reason.length > 110 ||
       question.length > 50 ||
       buttons.some(({ label }) => label.length > 28)) &&
@@ -148,7 +150,7 @@ export function findFutureProblems(
     events.some((event) => event.fact.kind === kind && event.at >= from && event.at <= to);
   const happensBy = (kind: ClusterEvent["fact"]["kind"], to: number) => to > now || happens(kind, at, to);
   const soon = at + 2 * options.pingInterval + seconds(0.5);
-  const action = story.step?.action;
+  const action = story.button?.action;
   const target = action?.kind === "skip" ? findSkipTarget(config, action.countdown) : now;
   // A client may have to time out on each replica in turn.
   const clientDelay = config.cluster.replicaCount * config.workload.clientTimeout;

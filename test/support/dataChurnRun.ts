@@ -3,7 +3,7 @@
  * force rollbacks, repairs and snapshots.
  */
 import { replicaId } from "../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import { InlineRun, type StepMode } from "../../src/model/cluster/inlineRun.ts";
@@ -38,11 +38,11 @@ export function dataChurnConfig(seed: number): RunConfig {
 }
 
 function extraFaults(seed: number, until: Micros): readonly TimedCommand[] {
-  const rng = rngStream(seed, Stream.faults, 11);
+  const rng = rngStream(seed, StreamKind.faults, 11);
   const commands: TimedCommand[] = [];
-  for (let at = seconds(1); at < until; at = addTime(at, millis(300 + nextBelow(rng, 900)))) {
-    const id = replicaId(1 + nextBelow(rng, REPLICAS));
-    const kind = nextBelow(rng, 3);
+  for (let at = seconds(1); at < until; at = addTime(at, millis(300 + randomIntBelow(rng, 900)))) {
+    const id = replicaId(1 + randomIntBelow(rng, REPLICAS));
+    const kind = randomIntBelow(rng, 3);
     if (kind === 0) commands.push({ at, command: { kind: "wipe", replicaId: id } });
     else if (kind === 1) commands.push({ at, command: { kind: "corrupt", replicaId: id } });
     else
@@ -79,9 +79,9 @@ export function runWithDataChurn(
   const config = dataChurnConfig(seed);
   const cluster = { ...config.cluster, ...(refreshInterval && { refreshInterval }) };
   const run = withMonitor(new InlineRun({ ...config, cluster }, dataset, stepping));
-  const rng = rngStream(seed, Stream.faults, 13);
+  const rng = rngStream(seed, StreamKind.faults, 13);
   const commands = [...dataChurnCommands(seed, until)];
-  for (let at = millis(10); at <= until; at = addTime(at, millis(1 + nextBelow(rng, 20)))) {
+  for (let at = millis(10); at <= until; at = addTime(at, millis(1 + randomIntBelow(rng, 20)))) {
     for (let next = commands[0]; next !== undefined && next.at <= at; next = commands[0]) {
       commands.shift();
       run.runUntil(next.at);

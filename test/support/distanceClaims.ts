@@ -2,7 +2,7 @@
 import { assertDefined } from "../../src/base/assert.ts";
 import { formatDuration } from "../../src/base/formatTime.ts";
 import type { ReplicaId } from "../../src/base/ids.ts";
-import { nextBelow, type RngState } from "../../src/base/rng.ts";
+import { type RngState, randomIntBelow } from "../../src/base/rng.ts";
 import { millis } from "../../src/base/units.ts";
 import { currentHomeReplica } from "../../src/model/cluster/membership.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
@@ -18,15 +18,15 @@ import type { NarrationClaim } from "./narrationChecker.ts";
 
 /** Moves a random replica further away, or back. */
 export function randomDistanceCommand(rng: RngState, ids: readonly ReplicaId[]): Command {
-  const replicaId = assertDefined(ids[nextBelow(rng, ids.length)], "a replica");
+  const replicaId = assertDefined(ids[randomIntBelow(rng, ids.length)], "a replica");
   return {
     kind: "distance",
     replicaId,
-    extra: millis(assertDefined([0, 20, 40, 80][nextBelow(rng, 4)], "a distance")),
+    extra: millis(assertDefined([0, 20, 40, 80][randomIntBelow(rng, 4)], "a distance")),
   };
 }
 
-const distanceOf = (t: ClusterOracle, id: ReplicaId) => t.member(id).conditions.distance ?? 0;
+const distanceOf = (t: ClusterOracle, id: ReplicaId) => t.member(id).conditions.extraLatency ?? 0;
 const farIn = (t: ClusterOracle) =>
   t.members.filter(({ id, alive }) => alive && distanceOf(t, id) > 0).map(({ id }) => id);
 

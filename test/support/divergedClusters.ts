@@ -1,7 +1,7 @@
 /** Builds partitioned leaderless clusters whose two sides have accepted conflicting writes. */
 import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
@@ -18,11 +18,11 @@ export function runWithConflictingWrites(seed: number): InlineRun {
   const dataset = datasetByName("colours");
   const { workload, ...config } = leaderlessTestConfig({ seed, cluster: { writeQuorum: 1, readQuorum: 1 } });
   const run = new InlineRun({ ...config, workload: { ...workload, ...NO_RATES } }, dataset);
-  const rng = rngStream(seed, Stream.faults, 33);
+  const rng = rngStream(seed, StreamKind.faults, 33);
   run.command({ kind: "partition", groups: [ONE_SIDE, OTHER_SIDE] });
   for (const { id } of dataset.items.slice(0, 3)) {
     for (const client of [clientId(1), clientId(3)]) {
-      const text = assertDefined(dataset.items[nextBelow(rng, dataset.items.length)]?.drafts[0], "a text");
+      const text = assertDefined(dataset.items[randomIntBelow(rng, dataset.items.length)]?.drafts[0], "a text");
       const draft = { kind: "put", id, values: text.embedding, payload: text.payload } as const;
       run.command({ kind: "write", client, draft });
       run.runFor(millis(50));

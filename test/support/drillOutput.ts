@@ -20,7 +20,7 @@ export async function printDrill(args: readonly string[]): Promise<string> {
   const request = readDrillOptions(args);
   const clusters = buildDrillClusters(request);
   const choices = { ...request, remedy: wantsRemedy(request) };
-  const outcome = await executeDrill(planDrill(clusters, request.seeds), choices, inlineRunner);
+  const outcome = await executeDrill(planDrill(clusters, request.seedCount), choices, inlineRunner);
   const report = buildDrillReport(outcome);
   return formatDrillOutput(request, outcome, report, listExceededLimits(report, request), clusters);
 }

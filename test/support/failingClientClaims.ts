@@ -74,7 +74,7 @@ export const FAILING_CLIENT_CLAIMS: readonly NarrationClaim[] = [
   ],
   [
     /^(.*) (?:is|are) too far away for the clients' timeout$/,
-    (t, [, who = ""]) => parseReplicaIds(who).every((id) => t.member(id).conditions.distance !== undefined),
+    (t, [, who = ""]) => parseReplicaIds(who).every((id) => t.member(id).conditions.extraLatency !== undefined),
   ],
   [
     /^The cluster is overloaded: requests wait too long in its queues$/,

@@ -302,7 +302,13 @@ export class FakeSession implements ClusterSession, SessionActivity {
     },
     progress: async () => {
       const { runHash: hash, counters } = this.#frame;
-      return { ...(await this.inputs()), events: counters.eventsProcessed, commands: 0, hash, outcomes: new Map() };
+      return {
+        ...(await this.inputs()),
+        eventCount: counters.eventsProcessed,
+        commandCount: 0,
+        hash,
+        outcomes: new Map(),
+      };
     },
     hashNow: async () => ({ at: this.#frame.virtualNow, runHash: this.#frame.runHash }),
   };

@@ -3,7 +3,7 @@
 import { assertDefined } from "../../src/base/assert.ts";
 import { formatDuration } from "../../src/base/formatTime.ts";
 import { type Address, isClient, nameOf, type ReplicaId } from "../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState } from "../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow } from "../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../src/base/units.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { qualityBetween } from "../../src/model/protocol/config/config.ts";
@@ -16,7 +16,7 @@ import type { NarrationClaim } from "./narrationChecker.ts";
 
 /** A fault of a machine or a link that the cluster usually survives. */
 export function randomMildFault(rng: RngState, ids: readonly ReplicaId[]): Command {
-  const pick = <T>(all: readonly T[]): T => assertDefined(all[nextBelow(rng, all.length)], "a choice");
+  const pick = <T>(all: readonly T[]): T => assertDefined(all[randomIntBelow(rng, all.length)], "a choice");
   const replicaId = pick(ids);
   return pick<Command>([
     { kind: "disk", replicaId, syncTime: millis(20), lies: nextChance(rng, 0.5) },

@@ -115,8 +115,8 @@ export const troubledFive: Frame = aFrame({
     aClient(c3, r4, { openRequestCount: 1, last: anOperation(r4, { outcome: "open", endedAt: undefined }) }),
   ],
   flights: [
-    aFlight(r1, r5, 0.5, { shape: "snapshot", entries: 30, term: term(6) }),
-    aFlight(r1, r2, 0.6, { shape: "entries", entries: 7, term: term(6) }),
+    aFlight(r1, r5, 0.5, { shape: "snapshot", entryCount: 30, term: term(6) }),
+    aFlight(r1, r2, 0.6, { shape: "entries", entryCount: 7, term: term(6) }),
     aFlight(r4, c3, 0.5, { shape: "redirect", term: term(0) }),
     aFlight(r3, r1, 0.3, { shape: "refused", term: term(6) }),
     aFlight(r1, r3, 0.3, { shape: "heartbeat", term: term(6) }),

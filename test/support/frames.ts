@@ -54,8 +54,8 @@ export const healthyTrio: Frame = aFrame({
     }),
   ],
   flights: [
-    aFlight(r1, r2, 0.4, { shape: "entries", entries: 1 }),
-    aFlight(r1, r3, 0.35, { shape: "entries", entries: 1 }),
+    aFlight(r1, r2, 0.4, { shape: "entries", entryCount: 1 }),
+    aFlight(r1, r3, 0.35, { shape: "entries", entryCount: 1 }),
     aFlight(r2, r1, 0.7, { shape: "accepted" }),
     aFlight(c3, r3, 0.5, { shape: "search", term: term(0) }),
   ],
@@ -115,7 +115,7 @@ export const electionOfFive: Frame = aFrame({
   ],
   clients: [
     aClient(c1, r1, {
-      last: anOperation(r1, { id: "p-2207", outcome: "unknown", askedAt: millis(10_480), endedAt: millis(12_480) }),
+      last: anOperation(r1, { id: "p-2207", outcome: "unknown", startedAt: millis(10_480), endedAt: millis(12_480) }),
     }),
   ],
   flights: [
@@ -183,7 +183,7 @@ export const partitionOfFive: Frame = aFrame({
   ],
   stripIndices: indicesFrom(50),
   clients: [
-    aClient(c1, r1, { last: anOperation(r1, { askedAt: millis(18_398), endedAt: millis(18_400) }) }),
+    aClient(c1, r1, { last: anOperation(r1, { startedAt: millis(18_398), endedAt: millis(18_400) }) }),
     aClient(c2, r4, {
       believedLeader: r4,
       openRequestCount: 1,
@@ -191,9 +191,9 @@ export const partitionOfFive: Frame = aFrame({
     }),
   ],
   flights: [
-    aFlight(r1, r2, 0.5, { shape: "entries", entries: 2, term: term(4) }, partitionAt),
+    aFlight(r1, r2, 0.5, { shape: "entries", entryCount: 2, term: term(4) }, partitionAt),
     aFlight(r1, c1, 0.35, { shape: "acknowledgement", term: term(0) }, partitionAt),
-    aFlight(r4, r5, 0.4, { shape: "entries", entries: 1, term: term(5) }, partitionAt),
+    aFlight(r4, r5, 0.4, { shape: "entries", entryCount: 1, term: term(5) }, partitionAt),
     aFlight(r3, r4, 0.7, { shape: "accepted", term: term(5) }, partitionAt),
     aFlight(c2, r4, 0.6, { shape: "search", term: term(0) }, partitionAt),
     aLostFlight(r1, r5, partitionAt, { term: term(4) }),
@@ -263,7 +263,7 @@ function aCrowdFlight(at: number, ids: readonly ReplicaId[], now: Micros): Messa
   const from = ids[at % ids.length] ?? r1;
   const to = ids[(at + 1 + (Math.floor(at / ids.length) % Math.max(1, ids.length - 1))) % ids.length] ?? r2;
   const shape = crowdShapes[at % crowdShapes.length] ?? "heartbeat";
-  return aFlight(from, to, ((at * 61) % 100) / 100, { shape, term: term(2), entries: 1 + (at % 3) }, now);
+  return aFlight(from, to, ((at * 61) % 100) / 100, { shape, term: term(2), entryCount: 1 + (at % 3) }, now);
 }
 
 /** An election timer of which `left` (0 to 1) remains at `now`. */

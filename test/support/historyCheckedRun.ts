@@ -9,11 +9,11 @@ import { LeaderStability, type LeaderStabilityViolation } from "../../src/model/
 import { Linearizability, type LinearizabilityViolation } from "../../src/model/checkers/linearizability.ts";
 import { Liveness, type LivenessViolation } from "../../src/model/checkers/liveness.ts";
 import type { HistoryEvent } from "../../src/model/checkers/operationHistory.ts";
-import { memberOf } from "../../src/model/cluster/applyEffects.ts";
+import { replicaRecordOf } from "../../src/model/cluster/applyEffects.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { RunObserver } from "../../src/model/cluster/observer.ts";
 import type { ClusterState } from "../../src/model/cluster/state.ts";
-import type { ClientRecord, Member } from "../../src/model/cluster/world.ts";
+import type { ClientRecord, ReplicaRecord } from "../../src/model/cluster/world.ts";
 import { linkKey } from "../../src/model/network/network.ts";
 import { MINIMAL_MONITORING } from "../../src/model/observers/monitor.ts";
 import type { Command, SelectorCommand } from "../../src/model/protocol/commands.ts";
@@ -49,9 +49,9 @@ export class HistoryCheckedRun {
 
   constructor(config: RunConfig, dataset: DatasetContent = tinyDataset) {
     this.run = withMonitor(new InlineRun(config, dataset), MINIMAL_MONITORING);
-    const { members } = this.run.state;
+    const { replicas } = this.run.state;
     // What every disk holds at virtual 0.
-    const snapshot = new Map(members[0]?.disk.snapshot.items.map(({ id, version }) => [id, version]));
+    const snapshot = new Map(replicas[0]?.disk.snapshot.items.map(({ id, version }) => [id, version]));
     const { replicaCount, electionTimeout } = config.cluster;
     this.initialIds = new Set(snapshot.keys());
     this.linearizability = new Linearizability((id) => snapshot.get(id));
@@ -84,7 +84,7 @@ export class HistoryCheckedRun {
     const meddles = command.kind.startsWith("set") || command.kind === "message";
     if (meddles) this.circumstances.configure(now, electionTimeout.max);
     if (command.kind === "promote") this.circumstances.disturb(now, command.replicaId);
-    for (const { id, alive } of this.run.state.members) {
+    for (const { id, alive } of this.run.state.replicas) {
       if (alive) continue;
       this.liveness.recordStop(now, id);
       this.leaderStability.recordStop(id);
@@ -93,7 +93,7 @@ export class HistoryCheckedRun {
   }
 
   /** Checks a replica after a step. Its effects have not been applied yet, so appended entries are not on its disk. */
-  #checkProgress(member: Member, { at, effects, observed }: StepRecord): void {
+  #checkProgress(member: ReplicaRecord, { at, effects, observed }: StepRecord): void {
     const { currentTerm: term, commitIndex } = observed;
     const isLeader = observed.role === "leader";
     let lastIndex: number = lastLogIndex(member.disk);
@@ -118,7 +118,7 @@ export class HistoryCheckedRun {
       // A new leader also ends the transfer.
       if (event.kind === "snapshotInstalled" || event.kind === "leaderHeard") this.#setCatchingUp(at, id, false);
     }
-    this.#checkProgress(memberOf(this.run.state, id), record);
+    this.#checkProgress(replicaRecordOf(this.run.state, id), record);
   }
 
   #setCatchingUp(at: Micros, id: ReplicaId, catchesUp: boolean): void {
@@ -126,7 +126,7 @@ export class HistoryCheckedRun {
     if (!changed) return;
     if (catchesUp) this.#catchingUp.add(id);
     else this.#catchingUp.delete(id);
-    this.circumstances.setFit(at, id, isHealthy(memberOf(this.run.state, id)) && !catchesUp);
+    this.circumstances.setFit(at, id, isHealthy(replicaRecordOf(this.run.state, id)) && !catchesUp);
   }
 
   #placed(requestId: number, term: Version["term"], logIndex: Version["logIndex"]): void {
@@ -198,7 +198,7 @@ function keep<Break>(breaks: Break[], found: Break | undefined): void {
 }
 
 /** Whether the replica is free of faults that would excuse a lack of progress. */
-function isHealthy({ alive, conditions, lyingDisk, disk }: Member): boolean {
+function isHealthy({ alive, conditions, lyingDisk, disk }: ReplicaRecord): boolean {
   const { paused, slowFactor, refusesWrites, clockDrift, extraDiskSync } = conditions;
   const well = !paused && slowFactor === 1 && !refusesWrites && clockDrift === 0 && extraDiskSync === 0;
   return alive && well && lyingDisk === undefined && disk.quarantinedUntil === undefined;
@@ -210,11 +210,11 @@ export function syncFaultState(
   circumstances: HealthHistory,
   catchingUp: ReadonlySet<ReplicaId>,
 ): void {
-  const { now, members, network } = state;
-  for (const member of members) {
+  const { now, replicas, network } = state;
+  for (const member of replicas) {
     circumstances.setFit(now, member.id, isHealthy(member) && !catchingUp.has(member.id));
     circumstances.setRunning(now, member.id, member.alive && !member.conditions.paused);
-    for (const { id: to } of members) {
+    for (const { id: to } of replicas) {
       if (to === member.id) continue;
       circumstances.setOpen(now, member.id, to, network.links.get(linkKey(member.id, to))?.isDisconnected !== true);
     }

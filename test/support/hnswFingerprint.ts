@@ -3,7 +3,7 @@ import { createHash, feedUint32, type HashText, hashText } from "../../src/base/
 import { rngStream } from "../../src/base/rng.ts";
 import type { Kernel } from "../../src/model/vector/dotProductKernel.ts";
 import { HnswGraph } from "../../src/model/vector/hnsw.ts";
-import { createJournal } from "../../src/model/vector/hnswInsertionLog.ts";
+import { createInsertionLog } from "../../src/model/vector/hnswInsertionLog.ts";
 import { clusteredItems } from "./clusteredVectors.ts";
 
 export const EXPECTED_GRAPH_FINGERPRINT: HashText = "3fae344034f0dd8e";
@@ -11,7 +11,7 @@ export const EXPECTED_GRAPH_FINGERPRINT: HashText = "3fae344034f0dd8e";
 /** The links of a graph of 600 items in 40 dimensions, in order, as a hash. */
 export function graphFingerprint(kernel: Kernel): HashText {
   const graph = new HnswGraph(kernel, 40, { m: 8, efConstruction: 48 });
-  const { insertions } = createJournal(clusteredItems(21, 40, 600), rngStream(4, 1));
+  const { insertions } = createInsertionLog(clusteredItems(21, 40, 600), rngStream(4, 1));
   graph.syncWith(insertions, Number.POSITIVE_INFINITY);
   const hash = createHash();
   const layers = graph.layerSizes().length;

@@ -9,7 +9,7 @@ import { computeExerciseOutcome } from "../../src/model/history/exerciseOutcome.
 import { planScenes } from "../../src/model/history/scenePlan.ts";
 import type { OpenComparison } from "../../src/model/protocol/comparison.ts";
 import type { MeasureExercises } from "../../src/model/protocol/lessons/classExercise.ts";
-import type { PlanMany, PlanScenes } from "../../src/model/protocol/lessons/lessonScenes.ts";
+import type { PlanLessons, PlanScenes } from "../../src/model/protocol/lessons/lessonScenes.ts";
 import type { JudgePuzzle } from "../../src/model/protocol/lessons/puzzle.ts";
 import type { MeasureCapacities } from "../../src/model/protocol/shards/shardingCapacity.ts";
 import { evaluatePuzzle } from "../../src/model/report/puzzleOutcome.ts";
@@ -20,7 +20,7 @@ import { createInlineEmbedding } from "./sampleTexts.ts";
 export const planInline: PlanScenes = async (inputs, scenes, until) =>
   planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, until);
 
-const planManyInline: PlanMany = (_dataset, work) => work(planInline);
+const planManyInline: PlanLessons = (_dataset, work) => work(planInline);
 
 export const measureScalingInline: MeasureCapacities = async (config, sizes, tell) => {
   for (const size of sizes) tell(measureCapacity(config, datasetByName(config.workload.dataset), size));
@@ -70,8 +70,8 @@ export const inlineServices = {
   openComparison: compareInline,
   openTrialPool: openInlineTrialPool,
   planScenes: planInline,
-  planMany: planManyInline,
-  measureStores: measureScalingInline,
+  planLessons: planManyInline,
+  measureCapacities: measureScalingInline,
   measureExercises: measureExercisesInline,
   judgePuzzle: judgePuzzleInline,
   readFileInWorker: readFileInline,

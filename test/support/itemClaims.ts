@@ -16,7 +16,7 @@ import { compareVersions, type ItemPayload, type Operation, type Version } from 
 import type { Message } from "../../src/model/protocol/network/messages.ts";
 import type { RunInputs, RunMoment } from "../../src/model/protocol/session.ts";
 import { termAt } from "../../src/model/replica/log.ts";
-import { shownName } from "../../src/view/names/shownNames.ts";
+import { displayName } from "../../src/view/names/shownNames.ts";
 
 const GONE = "gone";
 
@@ -127,7 +127,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
   }
   const member = (address: Address | undefined) =>
     assertDefined(
-      state.members.find((one) => one.id === address),
+      state.replicas.find((one) => one.id === address),
       "a replica",
     );
   const entries = (address: Address) => member(address).disk.entries.filter(isOwn);
@@ -144,11 +144,11 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     const items = [...(store?.items.values() ?? onDisk)].filter((item) => itemIdOf(item.id) === id);
     return items.length === 0 ? [GONE] : items.map(({ payload }) => priceOf(payload));
   };
-  const initial = state.members.flatMap((one) => applied(one.id)).filter((price) => price !== GONE);
-  const everyone = () => state.members.map((one) => one.id);
+  const initial = state.replicas.flatMap((one) => applied(one.id)).filter((price) => price !== GONE);
+  const everyone = () => state.replicas.map((one) => one.id);
   const find = (name: string) =>
     assertDefined(
-      [...everyone(), ...state.clients.map((one) => one.id)].find((one) => shownName(one) === name),
+      [...everyone(), ...state.clients.map((one) => one.id)].find((one) => displayName(one) === name),
       name,
     );
   /** "4 replicas" needs as many for which the test holds. */
@@ -202,7 +202,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     member(address).disk.leaderlessDisk?.hints.filter(({ stored }) => stored.id === id) ?? [];
   const onDisks = () =>
     new Set(
-      state.members.flatMap(({ disk }) => disk.leaderlessDisk?.versions.get(id) ?? []).map((one) => one.requestId),
+      state.replicas.flatMap(({ disk }) => disk.leaderlessDisk?.versions.get(id) ?? []).map((one) => one.requestId),
     );
   const isOfKind = (kind: string, message: Message | undefined) =>
     ({
@@ -260,7 +260,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "The copies are only now leaving": () => last.sent.some(({ message }) => carries(it)(message)),
     "The followers have yet to learn of the commit": () => isVague(it) || everyone().some((one) => !shows(one, it)),
     "@ (?:now )?needs (\\d) of (\\d) copies to acknowledge a write": (who, needed, total) =>
-      Number(total) === state.members.length &&
+      Number(total) === state.replicas.length &&
       [countAwaitedReplicas(state), member(find(who)).status.awaited?.length].includes(Number(needed)),
     "No client waits for this reply": () => !acknowledges(),
     "It is only in the log, so reads do not see it": () => logged(actor()).includes(parsePrice(it)),
@@ -300,7 +300,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       termAt(member(actor()).disk, last.flight.message.prevLogIndex) !== last.flight.message.prevLogTerm,
     "The deleted item is back|No disk has its tombstone .*": () =>
       everyone().some((one) => !shows(one, "nothing")) &&
-      state.members.every(({ disk }) => (disk.leaderlessDisk?.versions.get(id) ?? []).every(({ item }) => item)),
+      state.replicas.every(({ disk }) => (disk.leaderlessDisk?.versions.get(id) ?? []).every(({ item }) => item)),
     "It already has #": (value) => holds(actor(), value),
     "@ is paused or busy, so any reply has to wait": (who) =>
       member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,
@@ -385,7 +385,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
         const version = replicas.get(replica)?.store.items.get(id)?.version;
         const isWronglyStale =
           copy?.isStale && version && acknowledged.every((one) => compareVersions(one.version, version) <= 0);
-        return label === actual && !isWronglyStale ? [] : `${shownName(replica)} shows ${label}, but has ${actual}`;
+        return label === actual && !isWronglyStale ? [] : `${displayName(replica)} shows ${label}, but has ${actual}`;
       }),
       ...state.queue.unordered().flatMap((one) => {
         if (one.kind !== "message" || !isReplica(one.from) || !isReplica(one.to) || carried(one.message).length === 0)

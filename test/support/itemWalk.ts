@@ -32,7 +32,7 @@ export async function startWalk(scenario: object, id = PRODUCT) {
       return selectItemStory(store.getState());
     },
     get caption() {
-      return `${walk.story?.sentence} ${walk.story?.reason}`;
+      return `${walk.story?.headline} ${walk.story?.reason}`;
     },
     async look() {
       do {
@@ -72,8 +72,9 @@ export async function startWalk(scenario: object, id = PRODUCT) {
       throw new Error(`The steps did not end as expected:\n${captions.join("\n")}`);
     },
     async press(label: string) {
-      const step = selectItemSuggestion(store.getState())?.step;
-      if (step?.label !== label || step.action.kind !== "give") throw new Error(`The suggestion is ${step?.label}.`);
+      const step = selectItemSuggestion(store.getState())?.button;
+      if (step?.label !== label || step.action.kind !== "sendCommands")
+        throw new Error(`The suggestion is ${step?.label}.`);
       await walk.give(...step.action.commands);
     },
   };

@@ -91,8 +91,8 @@ function listLabelBoxes({
 }: StageLayout): readonly (readonly [string, Box])[] {
   const signs: (readonly [string, Box | undefined])[] = [
     ...replicas.map(
-      ({ replicaId: id, card, ownSizes }) =>
-        [`card of r${id}`, (ownSizes ?? sizes).visibleParts === "nothing" ? undefined : card] as const,
+      ({ replicaId: id, card, offRingSizes }) =>
+        [`card of r${id}`, (offRingSizes ?? sizes).visibleParts === "nothing" ? undefined : card] as const,
     ),
     ...clients.map(({ clientId, clientBox }) => [`client ${clientId}`, clientBox] as const),
     ...clients.map(({ clientId, label }) => [`words of client ${clientId}`, label] as const),
@@ -125,7 +125,7 @@ export function findLayoutOverlaps(layout: StageLayout): readonly string[] {
   const stage = { x: 0, y: 0, ...size };
   const half = ((partitionBoundary?.width ?? 0) + PARTITION_EDGE_WIDTH) / 2 - OVERLAP_TOLERANCE;
   const walls = [...(partitionBoundary?.lines ?? []), ...(partitionBoundary?.marks ?? [])].flatMap(segmentsOf);
-  const reachOf = ({ ownSizes }: ReplicaLayout) => (ownSizes ?? sizes).outerRadius;
+  const reachOf = ({ offRingSizes }: ReplicaLayout) => (offRingSizes ?? sizes).outerRadius;
   const faults: string[] = [];
   for (const [at, [name, box]] of signs.entries()) {
     if (!encloses(stage, box)) faults.push(`${name} off the stage`);

@@ -85,7 +85,7 @@ export const COMMON_CLAIMS: readonly NarrationClaim[] = [
     (t, [, all]) => t.dead === t.total && matchesNumberWord(all, t.total),
   ],
   [/^Writes have stopped: the only replica is down$|^What will it remember$/, (t) => t.dead === 1 && t.total === 1],
-  [/^Writes have stopped: every replica is down$/, (t) => t.run.state.members.every(({ alive }) => !alive)],
+  [/^Writes have stopped: every replica is down$/, (t) => t.run.state.replicas.every(({ alive }) => !alive)],
   [/^A crash erases a replica's memory, but its disk survives$/, () => true],
   [/^What will they remember$/, (t) => t.dead === t.total],
   [/^How can writes resume$/, (t) => t.nobodySaves || t.clients.some((client) => !t.shopCanSave(client))],
@@ -431,7 +431,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
     (t, [, who = "", replaced]) =>
       t.hadAlone(parseFirstReplicaId(who)) &&
       (replaced === undefined ||
-        t.run.state.members.some(({ id }) => id !== parseFirstReplicaId(who) && t.timesLed(id) > 0)),
+        t.run.state.replicas.some(({ id }) => id !== parseFirstReplicaId(who) && t.timesLed(id) > 0)),
   ],
   [
     /^What if (r\d) had waited$/,

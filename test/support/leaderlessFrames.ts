@@ -118,11 +118,11 @@ export const leaderlessFive: Frame = aFrame({
     }),
   ],
   flights: [
-    aFlight(r2, r5, 0.75, { shape: "copy", term: term(0), writer: r2, entries: 1 }),
+    aFlight(r2, r5, 0.75, { shape: "copy", term: term(0), writer: r2, entryCount: 1 }),
     aFlight(r5, r2, 0.7, { shape: "probe", term: term(0) }),
     aFlight(r1, r5, 0.5, { shape: "probeReply", term: term(0) }),
-    aFlight(r5, r3, 0.35, { shape: "repair", term: term(0), writer: r4, entries: 1 }),
-    aFlight(r1, r2, 0.4, { shape: "letter", term: term(0), writer: r1, entries: 1 }),
+    aFlight(r5, r3, 0.35, { shape: "repair", term: term(0), writer: r4, entryCount: 1 }),
+    aFlight(r1, r2, 0.4, { shape: "letter", term: term(0), writer: r1, entryCount: 1 }),
     aFlight(r3, r2, 0.5, { shape: "copied", term: term(0), writer: r2 }),
     aFlight(r1, r3, 0.5, { shape: "comparison", term: term(0) }),
   ],
@@ -167,6 +167,8 @@ export function leaderlessCrowd(count: number): Frame {
     clients: [aClient(c1, r1), aClient(c2, ids[1] ?? r1)],
     stripIndices: [],
     leaderships: [],
-    flights: ids.slice(1).map((id) => aFlight(r1, id, 0.5, { shape: "copy", term: term(0), writer: r1, entries: 1 })),
+    flights: ids
+      .slice(1)
+      .map((id) => aFlight(r1, id, 0.5, { shape: "copy", term: term(0), writer: r1, entryCount: 1 })),
   });
 }

@@ -2,13 +2,13 @@
 import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, clientIds, replicaIds } from "../../src/base/ids.ts";
 import {
-  nextBelow,
   nextBetween,
   nextChance,
   nextFraction,
   type RngState,
+  randomIntBelow,
   rngStream,
-  Stream,
+  StreamKind,
 } from "../../src/base/rng.ts";
 import { addTime, type Micros, micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
@@ -42,7 +42,7 @@ function anySettings(rng: RngState): LeaderlessConfig {
 
 /** Two or three regions, or none. */
 function anyRegions(rng: RngState, replicaCount: number): readonly Region[] {
-  const count = Math.min(replicaCount, nextBelow(rng, 4));
+  const count = Math.min(replicaCount, randomIntBelow(rng, 4));
   if (count < 2) return [];
   const ids = replicaIds(replicaCount);
   return Array.from({ length: count }, (_, region) => ({
@@ -52,7 +52,7 @@ function anyRegions(rng: RngState, replicaCount: number): readonly Region[] {
 }
 
 function pickQuorum(rng: RngState, most: number): number {
-  return pick(rng, [1, most, Math.floor(most / 2) + 1, Math.floor(most / 2) + 1, 1 + nextBelow(rng, most)]);
+  return pick(rng, [1, most, Math.floor(most / 2) + 1, Math.floor(most / 2) + 1, 1 + randomIntBelow(rng, most)]);
 }
 
 function anyQuality(rng: RngState): LinkQuality {
@@ -66,8 +66,8 @@ function anyQuality(rng: RngState): LinkQuality {
 }
 
 export function randomLeaderlessConfig(seed: number): RunConfig {
-  const rng = rngStream(seed, Stream.faults, 2);
-  const replicaCount = 1 + nextBelow(rng, 9);
+  const rng = rngStream(seed, StreamKind.faults, 2);
+  const replicaCount = 1 + randomIntBelow(rng, 9);
   const regions = anyRegions(rng, replicaCount);
   const isRegional = regions.length > 0 && nextChance(rng, 0.7);
   const most = isRegional ? Math.min(...regions.map(({ replicas }) => replicas.length)) : replicaCount;
@@ -84,7 +84,7 @@ export function randomLeaderlessConfig(seed: number): RunConfig {
 
 /** The same cluster with metadata, and usually with shrinking quorums and a delayed repair. */
 export function randomMetadataConfig(seed: number): RunConfig {
-  const rng = rngStream(seed, Stream.faults, 4);
+  const rng = rngStream(seed, StreamKind.faults, 4);
   const draw = (most: number): Micros => millis(nextBetween(rng, 1, most));
   const config = randomLeaderlessConfig(seed);
   const metadata = {
@@ -102,7 +102,7 @@ export function randomMetadataConfig(seed: number): RunConfig {
 
 /** A cluster with metadata, and with most of the options that keep a returning replica stale. */
 export function randomReturningConfig(seed: number): RunConfig {
-  const rng = rngStream(seed, Stream.faults, 5);
+  const rng = rngStream(seed, StreamKind.faults, 5);
   const often = (): boolean => nextChance(rng, 0.7);
   const { cluster, ...config } = randomMetadataConfig(seed);
   const leaderless = {
@@ -142,7 +142,7 @@ function buildFault(kind: LeaderlessFault, rng: RngState, { state }: InlineRun):
         drift: nextChance(rng, 0.5) ? nextFraction(rng) - 0.5 : 0,
       };
     case "disk":
-      return { kind, replicaId, syncTime: millis(nextBelow(rng, 40)), lies: nextChance(rng, 0.5) };
+      return { kind, replicaId, syncTime: millis(randomIntBelow(rng, 40)), lies: nextChance(rng, 0.5) };
     case "partition": {
       const cut = ids.filter(() => nextChance(rng, 0.5));
       const beside = cut.filter((id) => id <= workload.clients).map((id) => clientId(id));
@@ -165,7 +165,7 @@ function buildFault(kind: LeaderlessFault, rng: RngState, { state }: InlineRun):
     case "setNetwork":
       return { kind, quality: anyQuality(rng) };
     case "setCosts":
-      return { kind, processingCost: ZERO, diskSync: millis(nextBelow(rng, 10)) };
+      return { kind, processingCost: ZERO, diskSync: millis(randomIntBelow(rng, 10)) };
     case "delete":
       return { kind: "write", client, draft: { kind: "delete", id: itemId } };
     case "write": {
@@ -183,7 +183,7 @@ function healAndStopWorkload(run: InlineRun): void {
   run.command({ kind: "heal" });
   run.command({ kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } });
   run.command({ kind: "setNetwork", quality: { ...quality, loss: 0 } });
-  for (const { id: replicaId, alive, conditions } of state.members) {
+  for (const { id: replicaId, alive, conditions } of state.replicas) {
     if (!alive) run.command({ kind: "restart", replicaId });
     if (conditions.paused) run.command({ kind: "resume", replicaId });
     run.command({ kind: "slow", replicaId, factor: 1 });
@@ -207,10 +207,10 @@ export function runLeaderlessFuzz(
   const config = drawConfig(seed);
   const run = new InlineRun(config, CONTENDED_DATASET);
   const monitor = attachMonitor(run.state, CHECKERS_WITHOUT_VIEW);
-  const rng = rngStream(seed, Stream.faults, 3);
+  const rng = rngStream(seed, StreamKind.faults, 3);
   const told: string[] = [];
   for (let fault = 0; fault < 12; fault += 1) {
-    run.runFor(millis(nextBelow(rng, 400)));
+    run.runFor(millis(randomIntBelow(rng, 400)));
     const command = buildFault(pick(rng, LEADERLESS_FAULTS), rng, run);
     if (validateCommand(run.state, command) !== undefined) continue;
     told.push(`${run.state.now / 1_000} ms ${formatCommand(command)}`);

@@ -1,6 +1,6 @@
 /** Runs a leaderless cluster with given settings under random faults, and then lets it converge. */
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
-import { nextBelow, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
+import { type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
@@ -55,15 +55,15 @@ export function leaderlessTestConfig({
 }
 
 function anyFault(rng: RngState, count: number, alive: (id: ReplicaId) => boolean): Command {
-  const id = replicaId(1 + nextBelow(rng, count));
-  switch (nextBelow(rng, 7)) {
+  const id = replicaId(1 + randomIntBelow(rng, count));
+  switch (randomIntBelow(rng, 7)) {
     case 0:
     case 1:
       return alive(id) ? { kind: "crash", replicaId: id } : { kind: "restart", replicaId: id };
     case 2:
       return { kind: "isolate", replicaId: id };
     case 3: {
-      const cut = replicaIds(count).filter(() => nextBelow(rng, 2) === 0);
+      const cut = replicaIds(count).filter(() => randomIntBelow(rng, 2) === 0);
       // Clients go with the replica beside them, so that writes continue in both parts.
       return {
         kind: "partition",
@@ -71,7 +71,7 @@ function anyFault(rng: RngState, count: number, alive: (id: ReplicaId) => boolea
       };
     }
     case 4:
-      return { kind: "pause", replicaId: id, lasts: millis(300 + nextBelow(rng, 700)) };
+      return { kind: "pause", replicaId: id, lasts: millis(300 + randomIntBelow(rng, 700)) };
     case 5:
       return { kind: "slow", replicaId: id, factor: 5 };
     default:
@@ -82,7 +82,7 @@ function anyFault(rng: RngState, count: number, alive: (id: ReplicaId) => boolea
 function healAndStopWorkload(run: InlineRun): void {
   run.command({ kind: "heal" });
   run.command({ kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } });
-  for (const { id, alive, conditions } of run.state.members) {
+  for (const { id, alive, conditions } of run.state.replicas) {
     if (!alive) run.command({ kind: "restart", replicaId: id });
     if (conditions.paused) run.command({ kind: "resume", replicaId: id });
     run.command({ kind: "slow", replicaId: id, factor: 1 });
@@ -99,12 +99,12 @@ export function runLeaderlessWithFaults(parts: LeaderlessRunOptions): Leaderless
   const config = leaderlessTestConfig(parts);
   const run = new InlineRun(config, CONTENDED_DATASET);
   const monitor = attachMonitor(run.state, CHECKERS_WITHOUT_VIEW);
-  const rng = rngStream(parts.seed, Stream.faults, 1);
-  const alive = (id: ReplicaId) => run.state.members.some((member) => member.id === id && member.alive);
+  const rng = rngStream(parts.seed, StreamKind.faults, 1);
+  const alive = (id: ReplicaId) => run.state.replicas.some((member) => member.id === id && member.alive);
   const { wrongClock: offset } = parts;
   if (offset !== undefined) run.command({ kind: "clock", replicaId: replicaId(2), offset, drift: 0 });
   for (let fault = 0; fault < 5; fault += 1) {
-    run.runFor(millis(150 + nextBelow(rng, 500)));
+    run.runFor(millis(150 + randomIntBelow(rng, 500)));
     if (parts.isCalm !== true) run.command(anyFault(rng, config.cluster.replicaCount, alive));
   }
   healAndStopWorkload(run);
@@ -116,7 +116,7 @@ export function runLeaderlessWithFaults(parts: LeaderlessRunOptions): Leaderless
 /** Whether all replicas hold the same data, including tombstones. */
 export function areReplicasEqual({ run }: LeaderlessRun): boolean {
   const all = [...run.replicas.values()].map((replica) => (replica.role === "peer" ? replica.leaves.join() : ""));
-  return all.length === run.state.members.length && new Set(all).size === 1;
+  return all.length === run.state.replicas.length && new Set(all).size === 1;
 }
 
 export function listViolatedGuarantees({ run, monitor }: LeaderlessRun): readonly VerdictName[] {

@@ -4,7 +4,7 @@
  */
 import { assertDefined } from "../../src/base/assert.ts";
 import { type ReplicaId, replicaIds } from "../../src/base/ids.ts";
-import { nextBelow, nextBetween, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
+import { nextBetween, type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis, ZERO } from "../../src/base/units.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { pick } from "./chaos.ts";
@@ -50,12 +50,12 @@ function blockInbound({ rng, replicas }: Plan): readonly Command[] {
 
 function partition({ rng, replicas }: Plan): Command {
   const groups: ReplicaId[][] = [[], []];
-  for (const id of replicas) assertDefined(groups[nextBelow(rng, 2)], "a group").push(id);
+  for (const id of replicas) assertDefined(groups[randomIntBelow(rng, 2)], "a group").push(id);
   return { kind: "partition", groups: groups.filter((group) => group.length > 0) };
 }
 
 function pickFault(plan: Plan): readonly Command[] {
-  const choice = nextBelow(plan.rng, 100);
+  const choice = randomIntBelow(plan.rng, 100);
   if (choice < 32) return [stopOrStart(plan)];
   if (choice < 44) return [pauseOrResume(plan)].filter((command) => command !== undefined);
   if (choice < 56) return cutSome(plan);
@@ -71,14 +71,14 @@ export function generateLivenessFaults(
   until: Micros,
 ): readonly ScheduledTestCommand[] {
   const plan: Plan = {
-    rng: rngStream(seed, Stream.faults),
+    rng: rngStream(seed, StreamKind.faults),
     replicas: replicaIds(replicaCount),
     dead: new Set(),
     paused: new Set(),
   };
   const commands: ScheduledTestCommand[] = [];
   for (let at = ZERO; ; ) {
-    const brief = nextBelow(plan.rng, 2) === 0;
+    const brief = randomIntBelow(plan.rng, 2) === 0;
     at = addTime(at, millis(brief ? nextBetween(plan.rng, 1, 400) : nextBetween(plan.rng, 400, 6_000)));
     if (at >= until) return commands;
     for (const command of pickFault(plan)) commands.push({ at, command });

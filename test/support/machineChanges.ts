@@ -1,7 +1,7 @@
 /** Makes a sharded cluster's machines join, leave, crash and restart at random, while checking placement invariants. */
 import { assertDefined } from "../../src/base/assert.ts";
 import { type ReplicaId, replicaId } from "../../src/base/ids.ts";
-import { nextBelow, rngStream } from "../../src/base/rng.ts";
+import { randomIntBelow, rngStream } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis } from "../../src/base/units.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import type { ShardedRun } from "../../src/model/shards/shardedRun.ts";
@@ -65,8 +65,8 @@ export function changeMachinesAtRandom(
 ): void {
   const rng = rngStream(seed, 77);
   while (run.at < until) {
-    run.runUntil(addTime(run.at, millis(10 + nextBelow(rng, 130))));
-    const command = pickChange(run, (below) => nextBelow(rng, below), isKind);
+    run.runUntil(addTime(run.at, millis(10 + randomIntBelow(rng, 130))));
+    const command = pickChange(run, (below) => randomIntBelow(rng, below), isKind);
     if (command !== undefined) give(command);
     assertValidPlacement(run);
   }

@@ -29,7 +29,7 @@ function knownTo(t: ClusterOracle, id: ReplicaId | undefined): Members {
 }
 
 const heardBy = (t: ClusterOracle, leader: ReplicaId) =>
-  t.run.state.members.map(({ id }) => id).filter((id) => t.isAwake(id) && t.linked(leader, id));
+  t.run.state.replicas.map(({ id }) => id).filter((id) => t.isAwake(id) && t.linked(leader, id));
 const hasMajority = (t: ClusterOracle, id: ReplicaId) => isMajorityOf(voterSetsOf(knownTo(t, id)), heardBy(t, id));
 
 /** Enough voters both to elect a leader and to acknowledge writes. */
@@ -39,7 +39,7 @@ const isSpare = (t: ClusterOracle, word = "") => t.dead === 0 && parseNumberWord
 function disagree(t: ClusterOracle): boolean {
   const now = committedMembers(t.run.state);
   const isOther = ({ voters, outgoing }: Members) => outgoing !== undefined || `${voters}` !== `${now.voters}`;
-  return isOther(now) || t.run.state.members.some(({ id, alive }) => alive && isOther(knownTo(t, id)));
+  return isOther(now) || t.run.state.replicas.some(({ id, alive }) => alive && isOther(knownTo(t, id)));
 }
 
 export const MEMBERSHIP_CLAIMS: readonly NarrationClaim[] = [

@@ -1,6 +1,6 @@
 /** Random runs that mix membership changes with crashes and partitions, and checks of their final state. */
 import { type ReplicaId, replicaId, slotOf } from "../../src/base/ids.ts";
-import { nextBelow, nextBetween, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
+import { nextBetween, nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../src/base/units.ts";
 import { committedMembers, hasLeft } from "../../src/model/cluster/membership.ts";
 import type { ClusterState } from "../../src/model/cluster/state.ts";
@@ -16,7 +16,7 @@ import { MembershipRun, membershipTestConfig } from "./membershipScenarios.ts";
 
 /** Picks the replication mode, read policy, membership options and disk latency from the seed. */
 export function randomMembershipConfig(seed: number): RunConfig {
-  const rng = rngStream(seed, Stream.faults, 21);
+  const rng = rngStream(seed, StreamKind.faults, 21);
   const cluster = {
     mode: pick(rng, ["quorum", "quorum", "quorum", "synchronous", "asynchronous"] as const),
     readPolicy: pick(rng, ["any", "quorum", "quorum", "linearizable", "session"] as const),
@@ -33,21 +33,21 @@ function anyChange(rng: RngState, state: ClusterState): Command {
   const { voters } = committedMembers(state);
   const one = pick(rng, voters);
   const handOver = nextChance(rng, 0.5) ? ({ handOver: true } as const) : {};
-  const choice = nextBelow(rng, 12) + (voters.length > 5 ? 3 : 0);
+  const choice = randomIntBelow(rng, 12) + (voters.length > 5 ? 3 : 0);
   if (choice < 3) return nextChance(rng, 0.3) ? { kind: "addReplica", voter: true } : { kind: "addReplica" };
   if (choice < 6) return { kind: "replaceReplica", replicaId: one, ...handOver };
   if (choice === 6) return { kind: "restartAll", lasts: millis(200), caughtUp: true, leaderLast: true, handOver: true };
   if (choice === 7) return { kind: "cancelOrder" };
   if (choice > 9) return { kind: "removeReplica", replicaId: one, ...handOver };
-  const fresh = Array.from({ length: nextBelow(rng, 3) }, (_, at) => replicaId(state.members.length + at + 1));
+  const fresh = Array.from({ length: randomIntBelow(rng, 3) }, (_, at) => replicaId(state.replicas.length + at + 1));
   return { kind: "changeMembers", voters: [...voters.filter(() => nextChance(rng, 0.6)), ...fresh] };
 }
 
 function anyFault(rng: RngState, state: ClusterState): Command {
-  const here = state.members.filter(({ id }) => !hasLeft(state, id));
+  const here = state.replicas.filter(({ id }) => !hasLeft(state, id));
   const [one, other] = [pick(rng, here).id, pick(rng, here).id];
   const down = here.filter(({ alive }) => !alive);
-  const choice = nextBelow(rng, 20);
+  const choice = randomIntBelow(rng, 20);
   if (choice < 3) return { kind: "crash", replicaId: liveLeader(state)?.id ?? one, silent: false };
   if (choice < 5) return { kind: "crash", replicaId: one };
   if (choice < 11 && down.length > 0) return { kind: "restart", replicaId: pick(rng, down).id };
@@ -67,7 +67,7 @@ export function runMembershipFuzz(seed: number, steps = 30, config = randomMembe
   const group = new MembershipRun(config);
   const { run } = group;
   const { state } = run;
-  const rng = rngStream(seed, Stream.faults, 22);
+  const rng = rngStream(seed, StreamKind.faults, 22);
   for (let step = 0; step < steps; step += 1) {
     run.runFor(millis(pick(rng, [1, 15, 40, 100, 300, 600])));
     const isChange = nextChance(rng, 0.4) && (state.group?.requests.length ?? 0) < 3;
@@ -76,7 +76,7 @@ export function runMembershipFuzz(seed: number, steps = 30, config = randomMembe
   }
   run.command({ kind: "heal" });
   run.command({ kind: "setNetwork", quality: DEFAULT_NETWORK.quality });
-  for (const { id, alive } of state.members)
+  for (const { id, alive } of state.replicas)
     if (!alive && !hasLeft(state, id)) run.command({ kind: "restart", replicaId: id });
   run.runFor(seconds(2));
   run.command({ kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } });
@@ -88,9 +88,9 @@ export function runMembershipFuzz(seed: number, steps = 30, config = randomMembe
 
 /** True if some voter still needs departed replicas for a majority, because it missed the commit of their removal. */
 export function waitsForRemovedVoters({ run: { state } }: MembershipRun): boolean {
-  const running = state.members.filter(({ alive }) => alive).map(({ id }) => id);
+  const running = state.replicas.filter(({ alive }) => alive).map(({ id }) => id);
   const waits = (id: ReplicaId) => {
-    const members = state.members[slotOf(id)]?.status.members;
+    const members = state.replicas[slotOf(id)]?.status.members;
     return members !== undefined && !isMajorityOf(voterSetsOf(members), running);
   };
   return state.config.cluster.changeCounts === "committed" && committedMembers(state).voters.some(waits);
@@ -105,7 +105,7 @@ export function findViolationsAtRest(group: MembershipRun): readonly string[] {
   const leader = liveLeader(state);
   if (leader === undefined) return waitsForRemovedVoters(group) ? faults : [...faults, "nobody leads"];
   if ((state.group?.requests.length ?? 0) > 0) faults.push("an order has not ended");
-  const members = allMembersOf(committedMembers(state)).map((id) => state.members[slotOf(id)]?.status.digest);
+  const members = allMembersOf(committedMembers(state)).map((id) => state.replicas[slotOf(id)]?.status.digest);
   if (members.some((digest) => digest?.low !== leader.status.digest.low)) faults.push("members differ");
   if (state.config.cluster.mode === "asynchronous") return faults;
   const written = [...leader.disk.entries.map(({ term, index }) => ({ term, logIndex: index }))];

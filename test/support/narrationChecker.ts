@@ -5,7 +5,7 @@
 
 import { assertDefined, assertNever } from "../../src/base/assert.ts";
 import { clientId, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
@@ -38,7 +38,7 @@ import { withMonitor } from "./withMonitor.ts";
 export type NarrationClaim = readonly [RegExp, (truth: ClusterOracle, match: RegExpExecArray) => unknown];
 
 /** In characters. */
-const MAX_LENGTHS = { sentence: 60, reason: 110, question: 50, note: 110 } as const;
+const MAX_LENGTHS = { headline: 60, reason: 110, question: 50, note: 110 } as const;
 const MAX_LABEL = 28;
 /** Words for which the field has a standard term, such as "replica" or "acknowledged". */
 const NONSTANDARD_TERMS = /\b(servers?|shops?|sav(?:e[ds]?|ing)|copies|cut|mend\w*|outdated|promises?|primary)\b/i;
@@ -46,18 +46,18 @@ const NONSTANDARD_TERMS = /\b(servers?|shops?|sav(?:e[ds]?|ing)|copies|cut|mend\
 /** Checks a story's form, such as its length and its buttons, but not its truth. */
 export function findStyleProblems(story: Story): readonly string[] {
   const faults: string[] = [];
-  for (const part of ["sentence", "reason", "question", "note"] as const) {
+  for (const part of ["headline", "reason", "question", "note"] as const) {
     const words = story[part] ?? "";
     if (words.length > MAX_LENGTHS[part]) faults.push(`${part} of ${words.length} letters: ${words}`);
     const term = NONSTANDARD_TERMS.exec(words);
     if (term !== null) faults.push(`“${term[0]}” in: ${words}`);
   }
-  for (const step of [story.secondaryButton, story.step, story.alternativeButton]) {
+  for (const step of [story.secondaryButton, story.button, story.alternativeButton]) {
     if (step !== undefined && step.label.length > MAX_LABEL) faults.push(`a long button: ${step.label}`);
   }
-  if (story.step !== undefined && story.question === undefined) faults.push(`no question for: ${story.step.label}`);
-  if (story.step === undefined && story.note === undefined)
-    faults.push(`neither a button nor why not: ${story.sentence}`);
+  if (story.button !== undefined && story.question === undefined) faults.push(`no question for: ${story.button.label}`);
+  if (story.button === undefined && story.note === undefined)
+    faults.push(`neither a button nor why not: ${story.headline}`);
   return faults;
 }
 
@@ -83,8 +83,8 @@ export function findFalseSentences(
   truth: ClusterOracle,
   story: Story,
 ): readonly string[] {
-  const { sentence, reason, question = "", note = "" } = story;
-  return [sentence, reason, question, note].flatMap(sentencesIn).filter((claim) => {
+  const { headline, reason, question = "", note = "" } = story;
+  return [headline, reason, question, note].flatMap(sentencesIn).filter((claim) => {
     for (const [pattern, holds] of claims) {
       const match = pattern.exec(claim);
       if (match !== null) return holds(truth, match) !== true;
@@ -193,7 +193,7 @@ export function findButtonProblem(
 ): string | undefined {
   const { run } = truth;
   switch (action.kind) {
-    case "give": {
+    case "sendCommands": {
       const [first] = action.commands;
       const problem = validateUserCommand(run.state, first);
       if (problem !== undefined) return `“${label}”: ${problem.message}`;
@@ -202,13 +202,13 @@ export function findButtonProblem(
       const isTrue = known !== undefined && match != null && known[1](first, match, truth);
       return isTrue ? undefined : `“${label}” orders ${JSON.stringify(first)}`;
     }
-    case "writeTwice":
+    case "createConflict":
     case "compareRules":
       return truth.unled ? undefined : `“${label}”, and somebody leads`;
     case "showDiagram":
-    case "choose":
+    case "setMode":
       return truth.unled ? `“${label}”, and nobody leads` : undefined;
-    case "again": {
+    case "replayWithQuorum": {
       const done = run.state.commands.some(({ at, command }) => {
         const { kind } = command.kind === "aimed" ? command.verb : command;
         return at === action.at && ["crash", "partition", "isolate", "cut"].includes(kind);
@@ -216,17 +216,17 @@ export function findButtonProblem(
       return done && action.quorumSize === truth.majority ? undefined : `“${label}”, and nothing was done then`;
     }
     case "search": {
-      const saved = state.feed.find(({ sequence }) => sequence === action.sequence)?.fact;
+      const saved = state.eventFeed.find(({ sequence }) => sequence === action.sequence)?.fact;
       return saved?.kind === "writeAcknowledged" ? undefined : `“${label}” for nothing`;
     }
     case "why":
-      return state.feed.some(
+      return state.eventFeed.some(
         ({ at, fact }) =>
           at === action.question.at && fact.kind === (label.startsWith("Why ") ? "becameLeader" : "writeLost"),
       )
         ? undefined
         : `“${label}”, and nothing of the kind happened then`;
-    case "showBreak":
+    case "showViolation":
       return state.verdicts.some(({ name, at }) => name === action.verdict && at !== undefined)
         ? undefined
         : `“${label}”, and it never broke`;
@@ -260,7 +260,7 @@ export function captureRunFrame(run: InlineRun, scriptEnd?: Micros): Frame {
     isPlaying: true,
     playbackRate: 1,
     actualRate: 1,
-    failure: undefined,
+    runError: undefined,
     extent,
   });
 }
@@ -268,11 +268,14 @@ export function captureRunFrame(run: InlineRun, scriptEnd?: Micros): Frame {
 /** A random fault, repair, settings change or client request. */
 function randomCommand(rng: RngState, ids: readonly ReplicaId[], setting: NarrationScenario["setting"]): Command {
   const total = ids.length;
-  const id = assertDefined(ids[nextBelow(rng, total)], "a server");
-  const other = assertDefined(ids[nextBelow(rng, total)], "a server");
+  const id = assertDefined(ids[randomIntBelow(rng, total)], "a server");
+  const other = assertDefined(ids[randomIntBelow(rng, total)], "a server");
   const near = [...ids, ...clientIds(3)].filter(() => nextChance(rng, 0.4));
-  const client = assertDefined(clientIds(3)[nextBelow(rng, 3)], "a shop");
-  const { id: item, drafts } = assertDefined(tinyDataset.items[nextBelow(rng, tinyDataset.items.length)], "an item");
+  const client = assertDefined(clientIds(3)[randomIntBelow(rng, 3)], "a shop");
+  const { id: item, drafts } = assertDefined(
+    tinyDataset.items[randomIntBelow(rng, tinyDataset.items.length)],
+    "an item",
+  );
   const { payload, embedding: values } = assertDefined(drafts[0], "a draft");
   const choices: readonly Command[] = [
     { kind: "crash", replicaId: id },
@@ -291,7 +294,7 @@ function randomCommand(rng: RngState, ids: readonly ReplicaId[], setting: Narrat
     { kind: "write", client, draft: { kind: "put", id: item, values, payload }, to: id },
     { kind: "search", client, values, k: 5 },
   ];
-  return assertDefined(choices[nextBelow(rng, choices.length)], "a trouble");
+  return assertDefined(choices[randomIntBelow(rng, choices.length)], "a trouble");
 }
 
 const SLOWER: LinkQuality = { ...DEFAULT_NETWORK.quality, latency: { kind: "constant", value: millis(20) } };
@@ -299,8 +302,11 @@ const SLOWER: LinkQuality = { ...DEFAULT_NETWORK.quality, latency: { kind: "cons
 /** Slows down a random replica or link, or restores its speed. */
 export function randomSlowdown(rng: RngState): Command {
   const ids = replicaIds(3);
-  const one = assertDefined(ids[nextBelow(rng, 3)], "a server");
-  const other = assertDefined([...ids, clientId(one)].filter((id) => id !== one)[nextBelow(rng, 3)], "another end");
+  const one = assertDefined(ids[randomIntBelow(rng, 3)], "a server");
+  const other = assertDefined(
+    [...ids, clientId(one)].filter((id) => id !== one)[randomIntBelow(rng, 3)],
+    "another end",
+  );
   return nextChance(rng, 0.5)
     ? { kind: "slow", replicaId: one, factor: nextChance(rng, 0.7) ? 5 : 1 }
     : { kind: "setLink", from: one, to: other, quality: nextChance(rng, 0.6) ? SLOWER : undefined };
@@ -351,9 +357,10 @@ function nextCommands(
 ): readonly UserCommand[] {
   const { setting, only, obeys = 0.3, replaces = false } = reading;
   const ids = remainingReplicas(state).map(({ id }) => id);
-  const action = (story.step?.label.startsWith("Replace") === true && !replaces ? story.secondaryButton : story.step)
-    ?.action;
-  if (action?.kind === "give" && nextChance(rng, obeys)) return action.commands;
+  const action = (
+    story.button?.label.startsWith("Replace") === true && !replaces ? story.secondaryButton : story.button
+  )?.action;
+  if (action?.kind === "sendCommands" && nextChance(rng, obeys)) return action.commands;
   if (reading.draw !== undefined) return reading.draw(rng, ids);
   let drawn = randomCommand(rng, ids, setting);
   while (only !== undefined && !only.includes(drawn.kind)) drawn = randomCommand(rng, ids, setting);
@@ -395,7 +402,7 @@ export function checkNarration(
   reading: NarrationScenario,
 ): { readonly wrong: readonly Wrong[]; readonly met: ReadonlySet<string> } {
   const { run: config, opening, claims, scriptEnd } = reading;
-  const rng = rngStream(seed, Stream.faults, 21);
+  const rng = rngStream(seed, StreamKind.faults, 21);
   const workload = { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 30, searchesPerSecond: 10 } as const;
   const run = withMonitor(new InlineRun({ seed, network: DEFAULT_NETWORK, workload, ...config }, tinyDataset));
   const events = recordClusterEvents(run);
@@ -423,21 +430,21 @@ export function checkNarration(
       troubleAt = addTime(at, millis(nextChance(rng, 0.5) ? 80 : 1_500));
     }
     // The patterns match only single-digit replica names.
-    if (run.state.members.length > 9) break;
+    if (run.state.replicas.length > 9) break;
     const frame = captureRunFrame(run, at < (scriptEnd ?? ZERO) ? scriptEnd : undefined);
     apply({ ...frame, frame, branchPoint: undefined });
     const state = store.getState();
     story = selectStory(state);
-    sentences.add(story.sentence).add(story.reason);
+    sentences.add(story.headline).add(story.reason);
     holders.look(run);
-    const told = state.feed.flatMap(({ fact }) => (fact.kind === "writeLost" ? [fact.version] : []));
+    const told = state.eventFeed.flatMap(({ fact }) => (fact.kind === "writeLost" ? [fact.version] : []));
     for (const { at: savedAt, fact } of frame.events) {
       if (fact.kind !== "writeAcknowledged") continue;
       const { version, latency, requestId } = fact;
       saved.push({ at: savedAt, version, latency, client: partsOfRequest(requestId).client });
     }
     const truth = new ClusterOracle(run, { holders, needs, told, saved, events });
-    const steps = [story.secondaryButton, story.step, story.alternativeButton].flatMap((step) =>
+    const steps = [story.secondaryButton, story.button, story.alternativeButton].flatMap((step) =>
       step === undefined ? [] : [findButtonProblem(step, truth, state)],
     );
     const said = [

@@ -3,7 +3,7 @@
  * and their own checks decide which values are in range, so a new option or setting needs no edit here.
  */
 import { assertDefined } from "../../src/base/assert.ts";
-import { nextBelow, nextChance, nextFraction, type RngState, rngStream } from "../../src/base/rng.ts";
+import { nextChance, nextFraction, type RngState, randomIntBelow, rngStream } from "../../src/base/rng.ts";
 import { seconds } from "../../src/base/units.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
 import { listRows } from "../../src/data/databases/settings/settingTable.ts";
@@ -42,7 +42,7 @@ const ATTEMPTS_PER_VALUE = 8;
 const ROOT: Schema = buildJsonSchema("inline");
 
 function pick<Item>(rng: RngState, items: readonly Item[]): Item {
-  return assertDefined(items[nextBelow(rng, items.length)], "a choice");
+  return assertDefined(items[randomIntBelow(rng, items.length)], "a choice");
 }
 
 /** Every order of magnitude is equally likely. */
@@ -124,7 +124,7 @@ export function drawSetup(seed: number): ClusterSetup {
     for (const [path, schema] of options) change(chance, () => withOption(setup, path, drawOption(rng, schema)));
   };
   vary(0.4, listOptions("cluster.replicas"));
-  change(0.2, () => ({ ...setup, shards: { count: 2, machines: 3 + nextBelow(rng, 3) } }));
+  change(0.2, () => ({ ...setup, shards: { count: 2, machines: 3 + randomIntBelow(rng, 3) } }));
   for (const { name, format } of listRows(...(preset?.database.settings.groups ?? [])))
     change(0.6, () => {
       const value = drawSetting(rng, format);

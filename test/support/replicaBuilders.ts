@@ -1,7 +1,7 @@
 /** Builds single Raft replicas and messages for unit tests, and extracts their effects for assertions. */
 import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, logIndex, type ReplicaId, replicaId, term } from "../../src/base/ids.ts";
-import { rngStream, Stream } from "../../src/base/rng.ts";
+import { rngStream, StreamKind } from "../../src/base/rng.ts";
 import { type Micros, ZERO } from "../../src/base/units.ts";
 import type { ClusterConfig, Rules } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_RULES } from "../../src/model/protocol/config/defaults.ts";
@@ -83,7 +83,7 @@ export function aFollower(parts: ReplicaParts): ReplicaState {
     damaged: undefined,
     quarantinedUntil: undefined,
   };
-  const state = createReplica(id, config, disk, rngStream(1, Stream.replica, id), at);
+  const state = createReplica(id, config, disk, rngStream(1, StreamKind.replica, id), at);
   for (const entry of entries) {
     if (entry.index > commitIndex) break;
     applyEntry(state.store, entry);

@@ -23,6 +23,6 @@ export const CALM_MEASURES: RunMeasures = {
   ...{ acknowledged: 300, unknown: 0, failed: 0, skipped: 0, lost: 0, lostAfterTimeout: 0, discarded: 0, missing: 0 },
   ...{ answers: 120, stale: 0, recall: 1, leastRecall: 1, recovered: 0, stalledWrites: 0, stalledReads: 0 },
   ...{ writeP50: 24, writeP99: 28, clientWriteP50: 49, clientWriteP99: 78 },
-  ...{ clientReadP50: 25, clientReadP99: 29, unavailable: micros(0), leaderChanges: 0 },
-  ...{ clientWrites: [], clientReads: [], clients: buildClientFigures() },
+  ...{ clientReadP50: 25, clientReadP99: 29, unavailableTime: micros(0), leaderChanges: 0 },
+  ...{ writeHistogram: [], readHistogram: [], clients: buildClientFigures() },
 };

@@ -24,7 +24,7 @@ export async function sessionToRunContent(session: HostedSession): Promise<RunCo
   const { virtualNow, counters, runHash } = await session.pull();
   return {
     inputs,
-    moment: { at: virtualNow, events: counters.eventsProcessed, hash: runHash },
+    moment: { at: virtualNow, eventCount: counters.eventsProcessed, hash: runHash },
     speed: 1,
     isPlaying: false,
     lesson: undefined,
@@ -46,8 +46,8 @@ export function roundTripDocument(content: RunContent): RunContent {
 export async function hashAfterReopening({ inputs, moment }: RunContent): Promise<string> {
   const session = await openPausedSession(inputs, moment.at);
   const { counters } = await session.pull();
-  if (moment.events !== undefined && moment.events > counters.eventsProcessed)
-    await session.seek({ totalEvents: totalEvents(moment.events) });
+  if (moment.eventCount !== undefined && moment.eventCount > counters.eventsProcessed)
+    await session.seek({ totalEvents: totalEvents(moment.eventCount) });
   const { runHash } = await session.pull();
   session.close();
   return runHash;

@@ -27,7 +27,7 @@ export function observeTestReplica(run: InlineRun, replica: ReplicaState): Obser
   return {
     at: run.state.now,
     replicaId: id,
-    incarnation: assertDefined(run.state.members[slotOf(id)], "a member").incarnation,
+    incarnation: assertDefined(run.state.replicas[slotOf(id)], "a member").incarnation,
     role,
     currentTerm,
     commitIndex,
@@ -40,7 +40,7 @@ export function observeTestReplica(run: InlineRun, replica: ReplicaState): Obser
 /** Runs the slow comparison of store and log only after a rollback, when they are most likely to differ. */
 class StoreAfterRollback implements Checker {
   readonly name = "StoreEqualsLog";
-  readonly sentence = "After every undo the store is what the log says.";
+  readonly description = "After every undo the store is what the log says.";
   readonly #inner = new StoreEqualsLog();
   undone = 0;
 
@@ -92,7 +92,7 @@ export class SafetyCheckedRun {
   #observe(run: InlineRun): void {
     for (const replica of run.replicas.values()) {
       if (!hasLog(replica)) continue;
-      const { incarnation } = assertDefined(run.state.members[slotOf(replica.id)], "a member");
+      const { incarnation } = assertDefined(run.state.replicas[slotOf(replica.id)], "a member");
       if (this.safety.isUnchanged(replica.id, incarnation, replica, replica.log)) continue;
       this.safety.observe(observeTestReplica(run, replica));
     }

@@ -2,7 +2,7 @@
  * Random configurations and faults for sharded clusters that replace lost replicas, and checks of their final state.
  */
 import { CONTROLLER, replicaId, replicaIds, slotOf } from "../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { addTime, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { committedMembers } from "../../src/model/cluster/membership.ts";
 import { liveLeader } from "../../src/model/cluster/world.ts";
@@ -29,7 +29,7 @@ export function buildZones(...machines: readonly (readonly number[])[]): readonl
  * and capacity.
  */
 export function healingConfig(seed: number): ShardedConfig {
-  const rng = rngStream(seed, Stream.faults, 31);
+  const rng = rngStream(seed, StreamKind.faults, 31);
   const isCareful = nextChance(rng, 0.5);
   const cluster = {
     ...DEFAULT_CLUSTER,
@@ -55,7 +55,7 @@ export function healingConfig(seed: number): ShardedConfig {
 
 /** Like {@link healingConfig}, with a controller whose options the seed picks. */
 export function controllerHealingConfig(seed: number): ShardedConfig {
-  const rng = rngStream(seed, Stream.faults, 33);
+  const rng = rngStream(seed, StreamKind.faults, 33);
   const config = healingConfig(seed);
   const controller = {
     ...DEFAULT_CONTROLLER,
@@ -80,9 +80,9 @@ function anyFault(rng: RngState, { sharded: { state } }: ShardedRun, wipes: bool
       { kind: "cut", from: one, to: CONTROLLER },
     ]);
   }
-  const choice = nextBelow(rng, wipes ? 24 : 20);
+  const choice = randomIntBelow(rng, wipes ? 24 : 20);
   if (choice >= 20) return { kind: "wipe", replicaId: one };
-  if (choice < 5) return { kind: "crash", replicaId: state.healing.rebuilds[choice]?.to ?? one };
+  if (choice < 5) return { kind: "crash", replicaId: state.repair.rebuilds[choice]?.to ?? one };
   if (choice < 9 && down.length > 0) return { kind: "restart", replicaId: pick(rng, down).id };
   if (choice < 12) return { kind: "heal" };
   if (choice < 14) return { kind: "isolate", replicaId: one };
@@ -108,12 +108,12 @@ export function runSelfHealingFuzz(
 ): ShardedRun {
   const run = createMonitoredShardedRun(config, tinyDataset);
   assertValidLifecycles(run);
-  const rng = rngStream(seed, Stream.faults, 32);
+  const rng = rngStream(seed, StreamKind.faults, 32);
   for (let step = 0; step < steps; step += 1) {
     // Aim half of the commands at a rebuild in progress, if there is one.
     const [end, isEager] = [addTime(run.at, millis(pick(rng, [30, 300, 800, 1_500]))), nextChance(rng, 0.5)];
     do run.runUntil(addTime(run.at, millis(30)));
-    while (run.at < end && !(isEager && run.sharded.state.healing.rebuilds.length > 0));
+    while (run.at < end && !(isEager && run.sharded.state.repair.rebuilds.length > 0));
     look?.(run);
     const command = anyFault(rng, run, wipes);
     if (run.sharded.problemOf(command) === undefined) run.command(command);
@@ -131,14 +131,14 @@ export function healAndFindViolations(run: ShardedRun): readonly string[] {
   for (const { id, isUp } of state.machines) if (!isUp) run.command({ kind: "restart", replicaId: id });
   run.runUntil(addTime(run.at, seconds(3)));
   run.command({ kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } });
-  const isBusy = () => state.moves.length + state.healing.rebuilds.length > 0 || state.restarts !== undefined;
+  const isBusy = () => state.moves.length + state.repair.rebuilds.length > 0 || state.restarts !== undefined;
   for (let wait = 0; wait < 20 && (wait < 1 || isBusy()); wait += 1) run.runUntil(addTime(run.at, seconds(1)));
   assertValidPlacement(run);
   return clusters.flatMap((cluster, shard) => {
     const monitor = monitorOf(cluster);
     const { voters, learners } = committedMembers(cluster);
-    const placed = replicaIds(cluster.members.length).filter((id) => state.table[shard]?.[slotOf(id)] !== undefined);
-    const running = cluster.members.filter(({ alive }) => alive);
+    const placed = replicaIds(cluster.replicas.length).filter((id) => state.table[shard]?.[slotOf(id)] !== undefined);
+    const running = cluster.replicas.filter(({ alive }) => alive);
     const broken = monitor
       .listVerdicts(cluster, computeLosses(cluster, monitor))
       .filter(({ brokenPromise }) => brokenPromise);

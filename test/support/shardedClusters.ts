@@ -65,7 +65,7 @@ export function listClientSummaries(run: ShardedRun): readonly ClientSummary[] {
   return captureShardedFrame(run).clients.map(({ clientId, homeReplica }) => ({
     clientId,
     homeReplica,
-    strandedAt: undefined,
+    strandedOn: undefined,
     missedWrite: undefined,
   }));
 }

@@ -138,7 +138,7 @@ export function createStepOracle(inputs: RunInputs) {
     };
     const has = (kind: string) => facts.some(({ fact }) => fact.kind === kind);
     const isDown = (to: Address) =>
-      isReplica(to) ? !state.members[slotOf(to)]?.alive : to === CONTROLLER && state.controller?.status === "down";
+      isReplica(to) ? !state.replicas[slotOf(to)]?.alive : to === CONTROLLER && state.controller?.status === "down";
     const isCut = (to: Address) =>
       [...state.network.links.values()].some(
         (link) => link.from === event?.actor && link.to === to && link.isDisconnected,
@@ -207,7 +207,7 @@ export function createStepOracle(inputs: RunInputs) {
         [`${who} adopts term ${term}${isFollowing ? ` and ${ends}` : ""}`, term > before.currentTerm],
         [`${who} ${ends}`, isFollowing],
         [
-          `${who} has ${after.votes.length} (pre-)?votes? and needs ${Math.floor(state.members.length / 2) + 1}`,
+          `${who} has ${after.votes.length} (pre-)?votes? and needs ${Math.floor(state.replicas.length / 2) + 1}`,
           /andidate/.test(after.role),
         ],
         [
@@ -229,13 +229,13 @@ export function createStepOracle(inputs: RunInputs) {
         [`${failedTerm - lastLeaderTerm} elections have failed, the last by a split vote`, isSplit],
         [
           "The vote is split: every running replica has voted for itself",
-          state.members.every(
+          state.replicas.every(
             ({ id, alive, status }) => !alive || (status.votedFor === id && status.currentTerm === term),
           ),
         ],
         [
           "Nobody leads until a new election",
-          state.members.every(({ alive, status }) => !alive || status.role !== "leader"),
+          state.replicas.every(({ alive, status }) => !alive || status.role !== "leader"),
         ],
         [`${who} is already the leader`, before.role === "leader"],
         ["That round of voting is over", after.votes.length <= before.votes.length],

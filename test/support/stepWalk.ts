@@ -30,7 +30,7 @@ export async function startStepWalk(scenario: object, view: number | "overview" 
       return selectStepStory(store.getState());
     },
     get caption() {
-      return `${walk.story?.sentence} ${walk.story?.reason}`.trim();
+      return `${walk.story?.headline} ${walk.story?.reason}`.trim();
     },
     async look() {
       walk.frame = await session.pull();

@@ -34,7 +34,7 @@ function sameItem(a: Item, b: Item | undefined): boolean {
 
 export class StoreEqualsLog implements Checker {
   readonly name = "StoreEqualsLog";
-  readonly sentence = "The store is what the log says, also after entries were undone.";
+  readonly description = "The store is what the log says, also after entries were undone.";
 
   observe(shown: Observation): Violation | undefined {
     const { log, lastApplied, items, replicaId, at, currentTerm } = shown;

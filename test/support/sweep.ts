@@ -17,7 +17,7 @@ import {
   DEFAULT_RULES,
   DEFAULT_WORKLOAD,
 } from "../../src/model/protocol/config/defaults.ts";
-import { lastLogIndex, logEnd } from "../../src/model/replica/log.ts";
+import { lastLogIndex, lastLogVersion } from "../../src/model/replica/log.ts";
 import { chaosCommands } from "./chaos.ts";
 import { replicasWithLog } from "./raftReplicas.ts";
 import { SafetyCheckedRun } from "./safetyCheckedRun.ts";
@@ -82,11 +82,11 @@ function configOf(seed: number, { cluster, rules, workload }: SweepOptions): Run
 export function haveConverged({ run }: SafetyCheckedRun): boolean {
   const all = replicasWithLog(run);
   const [first, ...others] = all;
-  if (first === undefined || all.length < run.state.members.length) return false;
+  if (first === undefined || all.length < run.state.replicas.length) return false;
   if (all.filter((replica) => replica.role === "leader").length !== 1) return false;
-  const end = logEnd(first.log);
+  const end = lastLogVersion(first.log);
   return [first, ...others].every(({ log, commitIndex, lastApplied, store, currentTerm }) => {
-    const own = logEnd(log);
+    const own = lastLogVersion(log);
     const { low, high } = store.digest;
     return (
       own.term === end.term &&

@@ -4,7 +4,7 @@
  */
 import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
-import { nextBelow, nextBetween, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
+import { nextBetween, nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
 import type { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
@@ -51,11 +51,11 @@ interface Plan {
 }
 
 function pick<T>(rng: RngState, choices: readonly T[]): T | undefined {
-  return choices.length === 0 ? undefined : choices[nextBelow(rng, choices.length)];
+  return choices.length === 0 ? undefined : choices[randomIntBelow(rng, choices.length)];
 }
 
 function alive({ run }: Plan): readonly ReplicaId[] {
-  return run.state.members.filter((member) => member.alive).map(({ id }) => id);
+  return run.state.replicas.filter((member) => member.alive).map(({ id }) => id);
 }
 
 function leaderOf({ run }: Plan): ReplicaId | undefined {
@@ -125,7 +125,7 @@ function crashNextLeader(plan: Plan, before: number, least: number, most: number
 }
 
 function startAgain({ run }: Plan, ids: readonly (ReplicaId | undefined)[]): void {
-  for (const { id, alive: up } of run.state.members)
+  for (const { id, alive: up } of run.state.replicas)
     if (!up && ids.includes(id)) run.command({ kind: "restart", replicaId: id });
 }
 
@@ -152,20 +152,22 @@ function succession(plan: Plan): void {
   runForRandomMs(plan, 500, 2_000);
   startAgain(
     plan,
-    run.state.members.map(({ id }) => id),
+    run.state.replicas.map(({ id }) => id),
   );
 }
 
 function badNetwork({ rng }: Plan): readonly Command[] {
   const low = nextBetween(rng, 1, 20);
   const latency = { kind: "uniform", low: millis(low), high: millis(low + nextBetween(rng, 0, 60)) } as const;
-  const loss = nextBelow(rng, 20) / 100;
-  return [{ kind: "setNetwork", quality: { latency, loss, duplication: 0, reordering: nextBelow(rng, 100) / 100 } }];
+  const loss = randomIntBelow(rng, 20) / 100;
+  return [
+    { kind: "setNetwork", quality: { latency, loss, duplication: 0, reordering: randomIntBelow(rng, 100) / 100 } },
+  ];
 }
 
 function commandsOf(plan: Plan, trouble: FaultKind): readonly Command[] {
   const { rng, run } = plan;
-  const dead = run.state.members.filter((member) => !member.alive).map(({ id }) => id);
+  const dead = run.state.replicas.filter((member) => !member.alive).map(({ id }) => id);
   switch (trouble) {
     case "crash":
       return crash(plan, pick(rng, alive(plan)), false);
@@ -189,7 +191,7 @@ function commandsOf(plan: Plan, trouble: FaultKind): readonly Command[] {
       return [];
     case "isolate":
       return [
-        { kind: "isolate", replicaId: assertDefined(pick(rng, replicaIds(run.state.members.length)), "a replica") },
+        { kind: "isolate", replicaId: assertDefined(pick(rng, replicaIds(run.state.replicas.length)), "a replica") },
       ];
     case "heal":
       return [{ kind: "heal" }];
@@ -219,7 +221,7 @@ const FAULT_KINDS: readonly FaultKind[] = [
 
 function pickFaultKind({ rng, bias }: Plan): FaultKind {
   const sum = FAULT_KINDS.reduce((total, trouble) => total + (bias.weights[trouble] ?? 0), 0);
-  let left = nextBelow(rng, sum);
+  let left = randomIntBelow(rng, sum);
   for (const trouble of FAULT_KINDS) {
     left -= bias.weights[trouble] ?? 0;
     if (left < 0) return trouble;
@@ -233,7 +235,7 @@ function runTo({ run, due }: Plan, at: Micros): void {
   for (let next = due[0]; next !== undefined && next.at <= at; next = due[0]) {
     due.shift();
     run.runUntil(next.at);
-    if (run.state.members[next.replicaId - 1]?.alive === false) {
+    if (run.state.replicas[next.replicaId - 1]?.alive === false) {
       run.command({ kind: "restart", replicaId: next.replicaId });
     }
   }
@@ -242,7 +244,7 @@ function runTo({ run, due }: Plan, at: Micros): void {
 
 /** Injects faults until time `until`, or until `enough` returns true. */
 export function injectWeightedFaults(run: InlineRun, bias: FaultWeights, until: Micros, enough: () => boolean): void {
-  const plan: Plan = { run, bias, rng: rngStream(run.state.config.seed, Stream.faults, 7), due: [] };
+  const plan: Plan = { run, bias, rng: rngStream(run.state.config.seed, StreamKind.faults, 7), due: [] };
   while (run.state.now < until && !enough()) {
     runTo(plan, addTime(run.state.now, millis(nextBetween(plan.rng, bias.gap[0], bias.gap[1]))));
     for (const command of commandsOf(plan, pickFaultKind(plan))) run.command(command);

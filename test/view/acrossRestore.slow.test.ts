@@ -64,7 +64,7 @@ it("shows the restore in the story, the toolbar and the timeline, and not before
   await expect.poll(() => store.getState().virtualNow).toBe(END);
   const { discarded } = await session.query("backups", "Tents");
   expect(selectStory(store.getState())).toMatchObject({
-    sentence: "The cluster was restored from a backup.",
+    headline: "The cluster was restored from a backup.",
     reason: expect.stringContaining(`${discarded} acknowledged writes`),
   });
   expect(summarizeGuarantees(store.getState()).shortText).toBe(`${discarded} discarded`);
@@ -72,7 +72,7 @@ it("shows the restore in the story, the toolbar and the timeline, and not before
     expect.arrayContaining(["backup", "bulkDelete", "restore"]),
   );
   await session.seek(millis(3_400));
-  await expect.poll(() => selectStory(store.getState()).sentence).toContain("bulk delete");
+  await expect.poll(() => selectStory(store.getState()).headline).toContain("bulk delete");
   expect(summarizeGuarantees(store.getState()).shortText).toBe("Nothing lost");
 });
 

@@ -65,7 +65,7 @@ it("reports up to when writes are omitted", async () => {
 
 it("counts all items of a data set without products", async () => {
   const overview = await askAt(2, [PERIODIC], { dataset: "colours" });
-  expect(narrateBackups(overview)).toMatchObject({ phase: "protected", sentence: "The items are on 3 replicas." });
+  expect(narrateBackups(overview)).toMatchObject({ phase: "protected", headline: "The items are on 3 replicas." });
   expect(overview.backups[0]?.items).toBe(overview.replicas[0]?.items);
 });
 

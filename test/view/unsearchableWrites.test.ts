@@ -83,7 +83,7 @@ it("names the right cause in receipts, the story and explanations", async () => 
   ]);
   expect(selectStory(state).reason).toBe("r1 had the write, but had not refreshed its search index yet.");
   const causes = [];
-  for (const { at, sequence } of state.feed.filter(({ fact }) => fact.kind === "answered")) {
+  for (const { at, sequence } of state.eventFeed.filter(({ fact }) => fact.kind === "answered")) {
     const why = await session.query("why", { kind: "fact", at, sequence });
     causes.push(why?.reason.causes.map(({ claim }) => claim));
   }

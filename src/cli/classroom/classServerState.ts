@@ -21,7 +21,7 @@ import { MAX_PHONE_MESSAGES_PER_SECOND, MAX_PHONES, PRESENCE_TIMEOUT_MS } from "
 export interface Phone {
   readonly tag: string;
   number: number;
-  connections: number;
+  connectionCount: number;
   lastSeen: number;
   /** The times of its messages in the last second. */
   sentAt: readonly number[];
@@ -41,13 +41,13 @@ export type SubmissionStatus = "taken" | "early" | "turnClosed" | "noSuchPress" 
 
 const NO_BALLOT: Ballot = { first: null, second: null };
 
-function isPresent({ connections, lastSeen }: Phone, now: number): boolean {
-  return connections > 0 || now - lastSeen < PRESENCE_TIMEOUT_MS;
+function isPresent({ connectionCount, lastSeen }: Phone, now: number): boolean {
+  return connectionCount > 0 || now - lastSeen < PRESENCE_TIMEOUT_MS;
 }
 
-function hasLeftWithoutAnswering({ connections, ballots, presses }: Phone): boolean {
+function hasLeftWithoutAnswering({ connectionCount, ballots, presses }: Phone): boolean {
   return (
-    connections === 0 &&
+    connectionCount === 0 &&
     presses.size === 0 &&
     [...ballots.values()].every(({ first, second }) => (first ?? second) === null)
   );
@@ -72,12 +72,12 @@ export class ClassServerState {
   /** Registers a connection. Returns "door" if joining is closed, or "full" if there is no free slot. */
   connect(tag: string, now: number): Phone | "door" | "full" {
     const phone = this.#phones.get(tag) ?? (this.isDoorOpen ? this.#admit(tag, now) : "door");
-    if (typeof phone !== "string") phone.connections += 1;
+    if (typeof phone !== "string") phone.connectionCount += 1;
     return phone;
   }
 
   disconnect(phone: Phone, now: number): void {
-    phone.connections -= 1;
+    phone.connectionCount -= 1;
     phone.lastSeen = now;
   }
 
@@ -152,7 +152,7 @@ export class ClassServerState {
     const phones = [...this.#phones.values()].map((phone) => ({
       tag: phone.tag,
       number: phone.number,
-      isConnected: phone.connections > 0,
+      isConnected: phone.connectionCount > 0,
       isHere: isPresent(phone, now),
       check: this.#currentHashCheck(phone),
       press: this.#pressOf(phone),
@@ -214,7 +214,7 @@ export class ClassServerState {
     const phone: Phone = {
       tag,
       number: phoneNumber,
-      connections: 0,
+      connectionCount: 0,
       lastSeen: now,
       sentAt: [],
       ballots: new Map(),

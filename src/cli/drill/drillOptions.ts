@@ -35,7 +35,7 @@ export interface DrillRequest extends SearchChoices, DrillLimits {
   /** The combinations of the `--set` values. Without that flag, there is one empty combination. */
   readonly combinations: readonly (readonly SweptSetting[])[];
   /** Undefined if the size of the clusters decides. */
-  readonly seeds: number | undefined;
+  readonly seedCount: number | undefined;
   readonly format: "text" | "json" | "markdown";
   /** Makes the text complete, as the other formats always are. */
   readonly details: boolean;
@@ -194,7 +194,7 @@ export function toDrillRequest(
     scenario,
     presets,
     combinations: parseCombinations(values.set, presets),
-    seeds: parseDigitsFlag(values, "seeds", 1, MAX_DRILL_SEEDS),
+    seedCount: parseDigitsFlag(values, "seeds", 1, MAX_DRILL_SEEDS),
     suggest: values.suggest ?? false,
     details: values.details ?? false,
     findLoss: values["find-loss"] ?? false,

@@ -37,7 +37,7 @@ export function replacePreset(
   const isSameDatabase = former === preset.database;
   const setsSize = (name: string): boolean =>
     name === "nodes" ||
-    ["cluster.replicas", "shards.count"].includes((former && findRow(former.settings, name))?.options[0] ?? "");
+    ["cluster.replicas", "shards.count"].includes((former && findRow(former.settings, name))?.optionPaths[0] ?? "");
   // The settings of another database still give the size of the cluster.
   const { cluster, shards } = isSameDatabase ? setup : expandSettings(scenarioOfSetup(setup)).file;
   const keepsSetting = (name: string): boolean =>

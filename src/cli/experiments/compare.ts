@@ -194,7 +194,7 @@ export const compareExperiment: Experiment = {
       isRepeatable: true,
     },
   },
-  trials: 20,
+  trialCount: 20,
   open: (flags, subject) => open(subject, parseCombinations(flags)),
   createReporter: (flags, subject = "") => createReporter(subject, parseCombinations(flags)),
 };

@@ -16,14 +16,14 @@ import type { Report } from "../../model/protocol/report.ts";
 import { countUnsuccessful } from "../../model/protocol/requests/requests.ts";
 import { countStalledRequests } from "../../model/protocol/requests/stalledRequests.ts";
 import { runScenario } from "../headless.ts";
-import { packWarnings } from "./comparisonWarnings.ts";
+import { warningsToTrial } from "./comparisonWarnings.ts";
 import { collectMetric, maxOrZero, meanOrZero, type Trial } from "./experiment.ts";
 
 /** A trial stores a risk as its index in this list. */
 const RISKS: readonly DataLossRisk[] = [undefined, "leader", "disk"];
 
 export function runComparisonTrial(scenario: ScenarioRun): Trial {
-  const { report, latencies, state, leftOut } = runScenario(scenario);
+  const { report, latencies, state, actionWarnings } = runScenario(scenario);
   const { writes, reads, latencyMs, answers, machines } = report;
   const { acknowledged, lost, missing, unknown, failed, skipped } = writes;
   // A sharded cluster measures recall on client searches. An unsharded one uses fixed test queries.
@@ -58,7 +58,7 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
     ...Object.fromEntries(
       Object.entries(optionalMetrics).flatMap(([key, value]) => (value === null ? [] : [[key, value]])),
     ),
-    clientWrites: toHistogram(latencies.writesFrom(0)),
+    clientWrites: toHistogram(latencies.writesFromIndex(0)),
     clientReads: toHistogram(readLatencies),
     clientSearches: toHistogram(latencies.searchesAtClient()),
     risk: RISKS.indexOf(dataLossRisk(comparedSettingsOf(currentClusterConfig(state)), currentClusterConfig(state))),
@@ -67,7 +67,7 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
     ...(report.backups && { discarded: report.backups.discardedWrites, recovered: report.backups.recoveredWrites }),
     ...measureClients(report),
     ...countStalledRequests(report.clients, latencyMs.client, toSeconds(scenario.until)),
-    ...packWarnings(leftOut),
+    ...warningsToTrial(actionWarnings),
   };
 }
 
@@ -141,7 +141,7 @@ export function summariseComparison(trials: readonly Trial[]) {
   const searches = collectDistributions(trials, "clientSearches");
   const [recalls, leastRecalls] = [collectMetric(trials, "recall"), collectMetric(trials, "leastRecall")];
   const [searchedShares, busiest] = [collectMetric(trials, "read"), collectMetric(trials, "busiest")];
-  const worstShard = collectMetric(trials, "unavailableWorstShard");
+  const worstShardSeconds = collectMetric(trials, "unavailableWorstShard");
   return {
     seeds: trials.length,
     clientWriteLatencyP50Ms: quantileOfHistograms(writes, 0.5),
@@ -167,7 +167,7 @@ export function summariseComparison(trials: readonly Trial[]) {
     clientSearchLatencyP99Ms: quantileOfHistograms(searches, 0.99),
     // Utilisation of the busiest machine, from 0 to 1.
     ...(busiest.length === 0 ? {} : { busiestMachineShareMean: meanOrZero(busiest) }),
-    ...(worstShard.length === 0 ? {} : { unavailableSecondsWorstShard: meanOrZero(worstShard) }),
+    ...(worstShardSeconds.length === 0 ? {} : { unavailableSecondsWorstShard: meanOrZero(worstShardSeconds) }),
     ...(collectMetric(trials, "bytesCopied").length === 0
       ? {}
       : {
@@ -200,7 +200,7 @@ export function summariseComparison(trials: readonly Trial[]) {
 }
 
 /** True if clients also read single items, in which case search latency differs from overall read latency. */
-function readsItems(trials: readonly Trial[]): boolean {
+function hasPointReads(trials: readonly Trial[]): boolean {
   return trials.some(({ answers, searches }) => answers !== searches);
 }
 
@@ -208,11 +208,11 @@ function toFigures(trials: readonly Trial[]): ComparisonFigures {
   const summary = summariseComparison(trials);
   const {
     searchRecallAtKMean: recall,
-    searchShareReadMean: searched = null,
+    searchShareReadMean: searchedShare = null,
     completeAnswers = 0,
     partialAnswers = 0,
   } = summary;
-  const missed = recall === null ? null : 1 - recall;
+  const missedShare = recall === null ? null : 1 - recall;
   return {
     lost: summary.acknowledgedWritesLost - summary.writesRecovered,
     discarded: summary.writesDiscarded ?? 0,
@@ -229,8 +229,8 @@ function toFigures(trials: readonly Trial[]): ComparisonFigures {
     writeP99: summary.clientWriteLatencyP99Ms,
     readP50: summary.clientReadLatencyP50Ms,
     readP99: summary.clientReadLatencyP99Ms,
-    searchP50: readsItems(trials) ? summary.clientSearchLatencyP50Ms : null,
-    ...(searched === null ? { missedByReplicas: missed } : { missed, searched }),
+    searchP50: hasPointReads(trials) ? summary.clientSearchLatencyP50Ms : null,
+    ...(searchedShare === null ? { missedByReplicas: missedShare } : { missed: missedShare, searched: searchedShare }),
     partial: computeShare(partialAnswers, completeAnswers + partialAnswers),
     underreplicated: summary.underreplicatedSeconds ?? null,
     exposure: summary.oneDeathFromStopSeconds ?? null,
@@ -245,13 +245,13 @@ export function buildComparedCase(name: string, trials: readonly Trial[]): Compa
     ...overall,
     name,
     acknowledged: sumMetric(trials, "acknowledged"),
-    answers: sumMetric(trials, "answers"),
+    answerCount: sumMetric(trials, "answers"),
     lostAfterTimeout: sumMetric(trials, "lostAfterTimeout"),
     recovered: sumMetric(trials, "recovered"),
     stalled: sumMetric(trials, "stalledWrites") + sumMetric(trials, "stalledReads"),
     mostMissed:
       overall.missed === undefined ? null : maxOrZero(collectMetric(trials, "leastRecall").map((recall) => 1 - recall)),
     risk: RISKS[maxOrZero(collectMetric(trials, "risk"))],
-    seeds: trials.map((trial) => toFigures([trial])),
+    figuresBySeed: trials.map((trial) => toFigures([trial])),
   };
 }

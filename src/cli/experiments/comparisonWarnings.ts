@@ -15,7 +15,7 @@ function maskTimes(warning: string): string {
 }
 
 /** The warnings of one run as a field of its trial. One surplus repetition is kept, to show that there were more. */
-export function packWarnings(warnings: readonly string[]): Trial {
+export function warningsToTrial(warnings: readonly string[]): Trial {
   const sample = groupBy(new Set(warnings), maskTimes).flatMap((repeats) => repeats.slice(0, MAX_LISTED_TIMES + 1));
   return sample.length === 0 ? {} : { warnings: sample.join("\n") };
 }

@@ -24,7 +24,7 @@ export interface DowntimeSetting {
   readonly oneWay: readonly [Micros, Micros];
   readonly replicas: number;
   /** Number of replicas that are up after the leader's crash. */
-  readonly alive: number;
+  readonly liveCount: number;
   /** `differ`: half of the survivors lack the last entry, so that they cannot win. */
   readonly logs: "equal" | "differ";
   /** Time between granting a vote and sending it, while the vote is written to disk. */
@@ -42,7 +42,7 @@ export const RAFT_FIGURE_16: DowntimeSetting = {
   electionTimeout: [millis(150), millis(300)],
   oneWay: [millis(1), millis(1)],
   replicas: 5,
-  alive: 4,
+  liveCount: 4,
   logs: "differ",
   disk: millis(13),
 };
@@ -97,11 +97,11 @@ function buildConfig(setting: DowntimeSetting, seed: number): RunConfig {
 }
 
 /** Prepares the run for the crash: some replicas are down, others lack the last log entry, as the setting says. */
-function prepare(run: InlineRun, { replicas, alive, logs, electionTimeout: [, max] }: DowntimeSetting): void {
+function prepare(run: InlineRun, { replicas, liveCount, logs, electionTimeout: [, max] }: DowntimeSetting): void {
   const followers = replicaIds(replicas).filter((id) => id !== leader);
-  for (const id of followers.slice(alive)) run.command({ kind: "crash", replicaId: id });
+  for (const id of followers.slice(liveCount)) run.command({ kind: "crash", replicaId: id });
   run.runFor(max);
-  const laggingFollowers = logs === "equal" ? [] : followers.slice(Math.ceil(alive / 2), alive);
+  const laggingFollowers = logs === "equal" ? [] : followers.slice(Math.ceil(liveCount / 2), liveCount);
   if (laggingFollowers.length === 0) return;
   for (const id of laggingFollowers) run.command({ kind: "refuseWrites", replicaId: id });
   const item = assertDefined(datasetByName("colours").items[0], "an item");
@@ -164,7 +164,7 @@ export function runDowntimeTrial(setting: DowntimeSetting, seed: number): Trial 
   run.runUntil(addTime(run.state.now, wait));
   const crashedLeader = liveLeader(run.state)?.id ?? leader;
   const crashAt = run.state.now;
-  const elections = new ElectionTracker(crashedLeader, setting.alive, crashAt);
+  const elections = new ElectionTracker(crashedLeader, setting.liveCount, crashAt);
   run.state.observer = combineObservers([{ fact: (event) => elections.fact(event) }]);
   run.command(createKillCommand(crashedLeader));
   const hasWrites = (setting.writesPerSecond ?? 0) > 0;
@@ -204,7 +204,7 @@ const MILESTONES = [
 ] as const;
 
 function tabulateDowntime(
-  { replicas, alive, electionTimeout }: DowntimeSetting,
+  { replicas, liveCount, electionTimeout }: DowntimeSetting,
   trials: readonly Trial[],
 ): ResultTable {
   const rows = MILESTONES.flatMap(([metric, label]) => {
@@ -218,14 +218,16 @@ function tabulateDowntime(
     `${formatCount(count)} of ${formatCount(trials.length)} ${trials.length === 1 ? "trial" : "trials"} (${formatPercent(count / trials.length)})`;
   const [min, max] = electionTimeout.map((timeout) => toMillis(timeout).toLocaleString("en-US"));
   const limitMs = toMillis(TRIAL_TIMEOUT);
-  const splits = trials.filter(({ split }) => split === 1).length;
+  const splitCount = trials.filter(({ split }) => split === 1).length;
   const abandonedCount = trials.filter((trial) => MILESTONES.some(([metric]) => trial[metric] === limitMs)).length;
   const abandonedNote = `The cluster did not recover in ${formatTrials(abandonedCount)}. The table counts each wait that never ended as ${formatCount(limitMs)} ms.`;
   return {
     header: [["Time after the leader's crash (ms)", "Mean", "p50", "p90", "p99", "p99.9", "Max"]],
     rows,
-    notes: [`${alive} of ${replicas} replicas were up after the crash. The election timeout was ${min} to ${max} ms.`],
-    conclusion: `The new leader was elected after a split vote in ${formatTrials(splits)}.`,
+    notes: [
+      `${liveCount} of ${replicas} replicas were up after the crash. The election timeout was ${min} to ${max} ms.`,
+    ],
+    conclusion: `The new leader was elected after a split vote in ${formatTrials(splitCount)}.`,
     findings: abandonedCount === 0 ? [] : [abandonedNote],
   };
 }
@@ -254,7 +256,7 @@ export const electionDowntime: Experiment = {
       default: "0",
     },
   },
-  trials: 1_000,
+  trialCount: 1_000,
   open: (flags) => {
     const replicas = parseIntegerFlag(flags, "replicas", 3, 50) ?? 5;
     const electionTimeout = parseRangeFlag(flags, "election-timeout") ?? RAFT_FIGURE_16.electionTimeout;
@@ -262,7 +264,7 @@ export const electionDowntime: Experiment = {
       electionTimeout,
       oneWay: parseRangeFlag(flags, "one-way") ?? RAFT_FIGURE_16.oneWay,
       replicas,
-      alive: parseIntegerFlag(flags, "alive", countVotesToElect(replicas), replicas - 1) ?? replicas - 1,
+      liveCount: parseIntegerFlag(flags, "alive", countVotesToElect(replicas), replicas - 1) ?? replicas - 1,
       logs: parseChoiceFlag(flags, "logs", ["equal", "differ"]) ?? "equal",
       disk: parseDurationFlag(flags, "disk") ?? ZERO,
       heartbeat: parseDurationFlag(flags, "heartbeat"),

@@ -66,7 +66,7 @@ export interface Experiment {
   readonly subject?: string;
   readonly flags: CliOptions;
   /** Number of trials of each case, unless the command line says otherwise. */
-  readonly trials: number;
+  readonly trialCount: number;
   /** Throws an `InputError` for a wrong flag or file. */
   readonly open: (
     flags: ExperimentFlags,

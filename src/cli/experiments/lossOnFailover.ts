@@ -88,7 +88,7 @@ export const lossOnFailover: Experiment = {
   description: "Counts the acknowledged writes that are lost when the leader's site fails.",
   example: "--trials 20",
   flags: { "writes-per-second": { value: "N", description: "write rate, from 1 to 1000", default: 100 } },
-  trials: 100,
+  trialCount: 100,
   open: (flags) => {
     const writesPerSecond = parseIntegerFlag(flags, "writes-per-second", 1, 1_000) ?? 100;
     const settings = MODES.flatMap((replication) =>

@@ -4,7 +4,7 @@
  * than `model/leaderless`: three replicas, no repair, no timeouts, and clients that contact the replicas directly.
  */
 import { Heap } from "../../base/heap.ts";
-import { nextBelow, rngStream, Stream } from "../../base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import { type Micros, maxTime, micros, millis, toMillis, ZERO } from "../../base/units.ts";
 import { drawLatency } from "../../model/network/latency.ts";
 import type { LatencyModel } from "../../model/protocol/network/latency.ts";
@@ -67,11 +67,11 @@ interface Arrival {
 
 /** One trial: a write and the read directly after it. Times are in milliseconds. */
 export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: StalenessSetting, seed: number): Trial {
-  const rng = rngStream(seed, Stream.link);
+  const rng = rngStream(seed, StreamKind.link);
   const queue = new Heap<Arrival>((a, b) => a.at < b.at || (a.at === b.at && a.sequence < b.sequence));
   let sentCount = 0;
   const { elsewhere = ZERO } = latencies;
-  const pickHomeReplica = () => (elsewhere === ZERO ? 0 : nextBelow(rng, REPLICAS));
+  const pickHomeReplica = () => (elsewhere === ZERO ? 0 : randomIntBelow(rng, REPLICAS));
   const homes = { write: pickHomeReplica(), read: pickHomeReplica() };
   const send = (at: Micros, latency: LatencyModel, isRemote: boolean, act: Arrival["act"]) => {
     sentCount += 1;
@@ -168,7 +168,7 @@ export const staleness: Experiment = {
     "Measures how soon reads see a write in a separate, simplified model of quorums, not in the simulator's leaderless mode. Each trial is one write and one read.",
   example: "--trials 1000",
   flags: { latencies: { value: "NAME", description: `the latency distribution: ${NAMES.join(", ")}`, default: "all" } },
-  trials: 20_000,
+  trialCount: 20_000,
   open: (flags) => {
     const only = parseChoiceFlag(flags, "latencies", ["all", ...NAMES]) ?? "all";
     const selectedLatencies = Object.entries(PBS_LATENCIES).filter(([name]) => only === "all" || only === name);

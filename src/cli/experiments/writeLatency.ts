@@ -113,7 +113,7 @@ export const writeLatency: Experiment = {
   description: "Measures how long the leader takes to acknowledge a write, in ms. Each trial is 200 writes.",
   example: "--trials 5",
   flags: {},
-  trials: 50,
+  trialCount: 50,
   open: () => ({
     cases: LATENCY_SETTINGS.map((setting) => ({
       label: labelOf(setting),

@@ -2,7 +2,7 @@
 
 import { formatList } from "../../base/formatText.ts";
 import { parseDuration } from "../../data/formats/duration.ts";
-import type { ActionFile } from "../../data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../../data/scenarios/actions/actionSchema.ts";
 import { hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import type { FoundScenario } from "../findScenario.ts";
@@ -36,7 +36,7 @@ function describeWorkload({ workload }: RunConfig): string {
 }
 
 /** Uses the file's own words, so that the reader can find the action there: "at 5s: crash (zone a)". */
-function describeAction({ at, every, do: verb, ...options }: ActionFile): string {
+function describeAction({ at, every, do: verb, ...options }: EncodedAction): string {
   const timing = [...(at === undefined ? [] : [`at ${at}`]), ...(every === undefined ? [] : [`every ${every}`])];
   const details = Object.entries(options)
     .filter(([, value]) => value !== undefined)
@@ -46,7 +46,7 @@ function describeAction({ at, every, do: verb, ...options }: ActionFile): string
 }
 
 function describeActions({ actions, commands, until }: FoundScenario): readonly string[] {
-  const startOf = ({ at, every }: ActionFile): number => parseDuration(at ?? every ?? "0s");
+  const startOf = ({ at, every }: EncodedAction): number => parseDuration(at ?? every ?? "0s");
   const includesEnd = commands.at(-1)?.at === until;
   const dueActions = actions
     .filter((action) => startOf(action) < until || (includesEnd && startOf(action) === until))

@@ -47,7 +47,7 @@ export interface ComparisonFigures {
 export interface ComparedCase extends ComparisonFigures {
   readonly name: string;
   readonly acknowledged: number;
-  readonly answers: number;
+  readonly answerCount: number;
   /** Lost writes that were acknowledged only after their timeout. */
   readonly lostAfterTimeout: number;
   /** Lost writes that a restore has brought back. */
@@ -58,7 +58,7 @@ export interface ComparedCase extends ComparisonFigures {
   /** With shards: the largest share of the true neighbours that one search missed. */
   readonly mostMissed?: number | null;
   /** In the same order for every case. Absent for a single run, which gets no significance test. */
-  readonly seeds?: readonly ComparisonFigures[];
+  readonly figuresBySeed?: readonly ComparisonFigures[];
 }
 
 export function computeShare(part: number, total: number): number | null {
@@ -71,8 +71,8 @@ export function acknowledgedNothing({ acknowledged, failedWrites }: ComparedCase
 }
 
 /** True if clients tried to read or search, and got no answer. */
-export function answeredNothing({ answers, failedReads }: ComparedCase): boolean {
-  return answers === 0 && failedReads !== null;
+export function answeredNothing({ answerCount, failedReads }: ComparedCase): boolean {
+  return answerCount === 0 && failedReads !== null;
 }
 
 interface Scale {

@@ -215,7 +215,7 @@ function describeVerdict({ cases, differences, winners, noun, scope, lacksSeeds 
 }
 
 export function concludeComparison(cases: Cases, wording: ConclusionWording): Conclusion {
-  const seeds = cases[0]?.seeds;
+  const seeds = cases[0]?.figuresBySeed;
   const lacksSeeds = seeds !== undefined && seeds.length < minSeedsForSignificance(cases.length);
   const context = { ...wording, ...findTradeOffs(cases), cases, lacksSeeds };
   const mentionedDifferences = selectMentioned(context);

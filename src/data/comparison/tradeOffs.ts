@@ -55,14 +55,18 @@ function isWorse(
 }
 
 function isConsistentlyWorse(
-  { seeds }: ComparedCase,
+  { figuresBySeed }: ComparedCase,
   otherCase: ComparedCase,
   measure: Measure,
   level: number,
 ): boolean {
-  if (seeds === undefined) return true;
-  const worseSeedCount = seeds.filter((seed, index) => isWorse(seed, otherCase.seeds?.[index], measure)).length;
-  const betterSeedCount = seeds.filter((seed, index) => isWorse(otherCase.seeds?.[index], seed, measure)).length;
+  if (figuresBySeed === undefined) return true;
+  const worseSeedCount = figuresBySeed.filter((seed, index) =>
+    isWorse(seed, otherCase.figuresBySeed?.[index], measure),
+  ).length;
+  const betterSeedCount = figuresBySeed.filter((seed, index) =>
+    isWorse(otherCase.figuresBySeed?.[index], seed, measure),
+  ).length;
   return worseSeedCount > betterSeedCount && signTestPValue(betterSeedCount, worseSeedCount) < level;
 }
 

@@ -4,7 +4,7 @@ import type { ImportedDataset } from "../../model/protocol/dataset.ts";
 import { digestOfBytes, digestOfTable } from "../datasets/digests.ts";
 import { readVectors } from "../readers/readVectors.ts";
 import { formatReadProblem, type VectorReadOptions } from "../readers/vectorTable.ts";
-import { pickFileChoices } from "./fileChoices.ts";
+import { pickParseOptions } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type DataFileResult } from "./fileReading.ts";
 import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
 
@@ -20,23 +20,23 @@ function listLegacyRules({ encoding }: VectorReadOptions): readonly VectorReadOp
 export async function readDataFile(
   name: string,
   bytes: Uint8Array,
-  { expectedDigest, ...choices }: VectorReadOptions & DataFileOptions,
+  { expectedDigest, ...parseOptions }: VectorReadOptions & DataFileOptions,
 ): Promise<DataFileResult> {
-  if (isSavedVectorFile(bytes)) return readSavedVectors(name, bytes, choices.onProgress);
-  const currentResult = await readTable(name, bytes, choices);
+  if (isSavedVectorFile(bytes)) return readSavedVectors(name, bytes, parseOptions.onProgress);
+  const currentResult = await readTable(name, bytes, parseOptions);
   if (expectedDigest === undefined || (currentResult.ok && currentResult.table.data.digest === expectedDigest))
     return currentResult;
   let result = currentResult;
-  for (const rules of listLegacyRules(choices)) {
-    const legacyResult = await readTable(name, bytes, { ...choices, ...rules });
+  for (const rules of listLegacyRules(parseOptions)) {
+    const legacyResult = await readTable(name, bytes, { ...parseOptions, ...rules });
     if (legacyResult.ok && legacyResult.table.data.digest === expectedDigest) return legacyResult;
     if (legacyResult.ok && !result.ok) result = legacyResult;
   }
   return result;
 }
 
-async function readTable(name: string, bytes: Uint8Array, choices: VectorReadOptions): Promise<DataFileResult> {
-  const readResult = await readVectors(name, bytes, choices);
+async function readTable(name: string, bytes: Uint8Array, parseOptions: VectorReadOptions): Promise<DataFileResult> {
+  const readResult = await readVectors(name, bytes, parseOptions);
   if (!readResult.ok)
     return { ok: false, problem: { ...readResult.problem, message: formatReadProblem(readResult.problem) } };
   const { ids, texts, vectors: rawVectors, dimension, norms } = readResult.table;
@@ -52,7 +52,7 @@ async function readTable(name: string, bytes: Uint8Array, choices: VectorReadOpt
     fileDigest: digestOfBytes(bytes),
     rows: ids.length,
     dimension,
-    ...pickFileChoices(choices),
+    ...pickParseOptions(parseOptions),
   };
   const { columnSummary, columns, notes, doubt } = readResult;
   return {

@@ -1,7 +1,7 @@
-import type { FileChoices } from "../../model/protocol/dataset.ts";
+import type { ParseOptions } from "../../model/protocol/dataset.ts";
 
 /** The import options without undefined fields, so that equal options serialise identically. */
-export function pickFileChoices(source: FileChoices): FileChoices {
+export function pickParseOptions(source: ParseOptions): ParseOptions {
   const { idColumn, vectorColumns, separator, encoding, sample, leavesOutNonFinite } = source;
   const { textColumn, embedder, queryEmbedder } = source;
   return {

@@ -2,7 +2,7 @@
 
 import { errorMessage } from "../../base/formatText.ts";
 import type { HashText } from "../../base/hash.ts";
-import type { FileChoices } from "../../model/protocol/dataset.ts";
+import type { ParseOptions } from "../../model/protocol/dataset.ts";
 import type { LoadedTable } from "../datasets/loadedDatasets.ts";
 import type { EmbeddingDoubt, ReadProblem } from "../readers/vectorTable.ts";
 import type { TextFile } from "../texts/textFile.ts";
@@ -28,7 +28,7 @@ export type DataFileResult =
 export type ImportResult = DataFileResult | { readonly ok: true; readonly textFile: TextFile };
 
 /** The user's import options. `expectedDigest` is the digest of the data that a saved run needs. */
-export interface DataFileOptions extends FileChoices {
+export interface DataFileOptions extends ParseOptions {
   readonly expectedDigest?: HashText | undefined;
   /** What to read from the file, where the other options leave that open. */
   readonly content?: "texts" | "vectors" | undefined;
@@ -46,7 +46,7 @@ export interface FileReading {
 export type ReadFileInWorker = (
   file: Blob,
   name: string,
-  choices: DataFileOptions,
+  parseOptions: DataFileOptions,
   onProgress: (progress: number) => void,
 ) => FileReading;
 

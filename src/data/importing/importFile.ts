@@ -6,7 +6,7 @@ import type { VectorReadOptions } from "../readers/vectorTable.ts";
 import { hasWords } from "../texts/textEmbedder.ts";
 import { toTextFile } from "../texts/textFile.ts";
 import { readDataFile } from "./dataFile.ts";
-import { pickFileChoices } from "./fileChoices.ts";
+import { pickParseOptions } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type ImportResult } from "./fileReading.ts";
 import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
 
@@ -23,12 +23,17 @@ function findRequestedContent(options: ImportOptions): DataFileOptions["content"
 
 async function readTextFile(name: string, bytes: Uint8Array, options: ImportOptions): Promise<ImportResult> {
   const { idColumn, separator, encoding, queries, onProgress } = options;
-  const choices = { idColumn, separator, encoding, sample: queries ? undefined : options.sample };
-  const readResult = await readTexts(name, bytes, { ...choices, textColumn: options.textColumn, queries, onProgress });
+  const parseOptions = { idColumn, separator, encoding, sample: queries ? undefined : options.sample };
+  const readResult = await readTexts(name, bytes, {
+    ...parseOptions,
+    textColumn: options.textColumn,
+    queries,
+    onProgress,
+  });
   if (!readResult.ok) return readResult;
   const { ok, textColumn, ...table } = readResult;
   const file = { file: baseName(name), bytes: bytes.length, fileDigest: digestOfBytes(bytes) };
-  return { ok, textFile: { ...table, source: { ...file, ...pickFileChoices({ ...choices, textColumn }) } } };
+  return { ok, textFile: { ...table, source: { ...file, ...pickParseOptions({ ...parseOptions, textColumn }) } } };
 }
 
 /** A file that was saved with vectors keeps them, unless the options ask for its texts or for another embedder. */

@@ -19,8 +19,8 @@ export function createPhoneRunLink(inputs: RunInputs): string {
   return linkFragment(createPausedRunContent(clearScriptMarks(inputs), ZERO));
 }
 
-export function toCommitMark({ at, commands, events, hash }: RunProgress, isPlaying: boolean): CommitMark {
-  return { at, commands, stand: isPlaying ? null : { events, hash } };
+export function toCommitMark({ at, commandCount, eventCount, hash }: RunProgress, isPlaying: boolean): CommitMark {
+  return { at, commands: commandCount, stand: isPlaying ? null : { events: eventCount, hash } };
 }
 
 /** Returns the reason to show to the lecturer, or undefined if phones can replay the run. */

@@ -52,7 +52,7 @@ export interface RunContent {
 export function createPausedRunContent(inputs: RunInputs, at: Micros, speed = 1): RunContent {
   return {
     inputs,
-    moment: { at, events: undefined, hash: undefined },
+    moment: { at, eventCount: undefined, hash: undefined },
     speed,
     isPlaying: false,
     lesson: undefined,

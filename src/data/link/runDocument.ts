@@ -14,7 +14,7 @@ import { encodeRunConfig, inputsDigest, runToScenario, scenarioToInputs } from "
 import { decodeLesson, encodeLesson } from "../scenarios/lessons/lessonFile.ts";
 import { moveCount, puzzleFromFile, puzzleShape, puzzleToFile } from "../scenarios/lessons/puzzleFile.ts";
 import {
-  flag,
+  booleanSchema,
   integerWithin,
   listSchema,
   nonEmptyString,
@@ -44,10 +44,10 @@ const DOCUMENT_VERSION = 1;
 const branch = strictRecord({
   name: nonEmptyString,
   /** The simulated time at which the user left the branch. */
-  at: durationCodec.check,
+  at: durationCodec.schema,
   /** Length of the action prefix shared with the open run. The branch's own `actions` follow it. */
   shares: z.optional(integerWithin(0, 1_000_000)),
-  actions: z.optional(listSchema(actionCodec.check)),
+  actions: z.optional(listSchema(actionCodec.schema)),
   /** The whole branch, instead of `shares` and `actions`, when its configuration differs from the open run's. */
   run: z.optional(scenarioFileSchema),
   modeSwitch: z.optional(modeSwitchSchema),
@@ -67,8 +67,8 @@ const savedPuzzle = strictRecord({
   title: z.optional(nonEmptyString),
   about: z.optional(nonEmptyString),
   ...puzzleShape,
-  from: durationCodec.check,
-  until: durationCodec.check,
+  from: durationCodec.schema,
+  until: durationCodec.schema,
   friend: z.optional(moveCount),
 });
 
@@ -77,10 +77,10 @@ const document = strictRecord({
   model: integerWithin(1, 1_000_000),
   run: scenarioFileSchema,
   events: z.optional(integerWithin(0, Number.MAX_SAFE_INTEGER)),
-  reached: z.optional(durationCodec.check),
+  reached: z.optional(durationCodec.schema),
   hash: z.optional(runHash),
   speed: numberWithin(0.001, 100),
-  playing: z.optional(flag),
+  playing: z.optional(booleanSchema),
   lesson: z.optional(nonEmptyString),
   panel: z.optional(nonEmptyString),
   picture: z.optional(nonEmptyString),
@@ -169,7 +169,7 @@ export function serializeRunDocument(content: RunContent): string {
       ...runToScenario(inputs, { at: moment.at, speed }),
       ...(lessonDefinition === undefined ? {} : encodeLesson(lessonDefinition, inputs.config.shards !== undefined)),
     },
-    events: moment.events,
+    events: moment.eventCount,
     hash: moment.hash,
     reached: furthestAt === undefined ? undefined : serializeDuration(furthestAt),
     speed,
@@ -249,7 +249,7 @@ function decodeContent(source: LinkDocument): LinkResult {
   const { events, hash, speed, playing = false, lesson, panel, picture, neighbours, reached, scene, within } = source;
   const definition = decodeLesson(source.run);
   const timeText = source.run.view?.at;
-  const position = { at: timeText === undefined ? micros(0) : parseDuration(timeText), events, hash };
+  const position = { at: timeText === undefined ? micros(0) : parseDuration(timeText), eventCount: events, hash };
   return {
     ok: true,
     content: {

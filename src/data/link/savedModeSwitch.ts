@@ -2,7 +2,7 @@
 import * as z from "zod/mini";
 import { micros } from "../../base/units.ts";
 import type { ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
-import { flag, integerWithin, oneOf, strictRecord } from "../scenarios/parsing/validators.ts";
+import { booleanSchema, integerWithin, oneOf, strictRecord } from "../scenarios/parsing/validators.ts";
 
 const MODES = ["asynchronous", "quorum", "synchronous", "leaderless"] as const;
 const count = integerWithin(0, Number.MAX_SAFE_INTEGER);
@@ -14,7 +14,7 @@ const result = strictRecord({
   lost: count,
   atRisk: count,
   replay: z.optional(oneOf(["included", "excluded"])),
-  isRecorded: z.optional(flag),
+  isRecorded: z.optional(booleanSchema),
 });
 
 export const modeSwitchSchema = strictRecord({

@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import { MAX_REPLICAS } from "../../base/ids.ts";
 import { COMPARISON_BASES, MAX_COMPARISON_COLUMNS } from "../../model/protocol/comparison.ts";
 import { READ_POLICIES } from "../scenarios/parsing/modelNames.ts";
-import { flag, integerWithin, oneOf, strictRecord } from "../scenarios/parsing/validators.ts";
+import { booleanSchema, integerWithin, oneOf, strictRecord } from "../scenarios/parsing/validators.ts";
 
 const count = integerWithin(0, Number.MAX_SAFE_INTEGER);
 const ordinal = integerWithin(1, MAX_REPLICAS);
@@ -18,7 +18,7 @@ const column = strictRecord({
   writeQuorum: ordinal,
   readQuorum: ordinal,
   readPolicy: oneOf(READ_POLICIES),
-  hasController: flag,
+  hasController: booleanSchema,
 });
 
 /** The longest query or item id, in characters, that is saved with a search. */

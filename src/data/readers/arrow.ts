@@ -89,7 +89,7 @@ export function arrowSheet(bytes: Uint8Array): Promise<Sheet> {
   const isComplete = hasSignature(bytes, MAGIC) || hasSignature(bytes, STREAM_END, bytes.length - 8);
   return createTypedSheet({
     names,
-    rows: table.numRows,
+    rowCount: table.numRows,
     pandas: table.schema.metadata?.get("pandas"),
     notes: isComplete ? [] : ["The file has no end marker, so its last rows may be missing."],
     read(columns, rows, onRow) {

@@ -29,12 +29,12 @@ function checkCount(count: number, location: string, offset: number): void {
 }
 
 /** Reads .fvecs and .bvecs files, whose numbers have the NumPy type `name`. */
-export function readVecs(name: NumpyDtype, bytes: Uint8Array, choices: VectorReadOptions): ReadTable {
+export function readVecs(name: NumpyDtype, bytes: Uint8Array, parseOptions: VectorReadOptions): ReadTable {
   const type = numberType(name);
   const view = toDataView(bytes);
-  const table = new TableBuilder(choices);
+  const table = new TableBuilder(parseOptions);
   let dimension = 0;
-  for (let offset = 0; offset < bytes.length; offset += COUNT_BYTES + dimension * type.size) {
+  for (let offset = 0; offset < bytes.length; offset += COUNT_BYTES + dimension * type.byteSize) {
     const [location, start] = [formatRowLocation(table.rows + 1), offset + COUNT_BYTES];
     const count = start > bytes.length ? dimension || 1 : view.getInt32(offset, true);
     if (dimension > 0 && count !== dimension)
@@ -43,7 +43,7 @@ export function readVecs(name: NumpyDtype, bytes: Uint8Array, choices: VectorRea
       );
     checkCount(count, location, offset);
     dimension = count;
-    const end = start + count * type.size;
+    const end = start + count * type.byteSize;
     if (end > bytes.length) rejectFile(`${location} is cut off at byte ${bytes.length}: the file is truncated.`);
     if (!table.skipsNextRow())
       table.add({ location, values: decodeNumbers(bytes.subarray(start, end), type) }, end / bytes.length);
@@ -52,12 +52,13 @@ export function readVecs(name: NumpyDtype, bytes: Uint8Array, choices: VectorRea
 }
 
 /** Reads .fbin and similar files, whose numbers have the NumPy type `name`. */
-export function readBin(name: NumpyDtype, bytes: Uint8Array, choices: VectorReadOptions): ReadTable {
-  const data = 2 * COUNT_BYTES;
-  if (bytes.length < data) rejectFile(`The file ends at byte ${bytes.length}, within its header: it is truncated.`);
+export function readBin(name: NumpyDtype, bytes: Uint8Array, parseOptions: VectorReadOptions): ReadTable {
+  const dataOffset = 2 * COUNT_BYTES;
+  if (bytes.length < dataOffset)
+    rejectFile(`The file ends at byte ${bytes.length}, within its header: it is truncated.`);
   const view = toDataView(bytes);
   const [rows, dimension] = [view.getUint32(0, true), view.getUint32(COUNT_BYTES, true)];
   if (rows > 0) checkCount(dimension, formatRowLocation(1), COUNT_BYTES);
-  const array = { bytes, type: name, isLittleEndian: true, axes: [rows, dimension], isColumnMajor: false, data };
-  return readMatrix(array, choices);
+  const array = { bytes, type: name, isLittleEndian: true, axes: [rows, dimension], isColumnMajor: false, dataOffset };
+  return readMatrix(array, parseOptions);
 }

@@ -3,7 +3,7 @@ import { toDataView } from "./bytes.ts";
 
 export interface NumberType {
   /** Size of a number in bytes. */
-  readonly size: number;
+  readonly byteSize: number;
   readonly read: (view: DataView, offset: number) => number;
 }
 
@@ -22,11 +22,14 @@ function decodeFloat16(bits: number): number {
 
 /** Number formats by NumPy's names: a letter for the kind, and the size in bytes. */
 const types = {
-  f2: (isLittleEndian) => ({ size: 2, read: (view, offset) => decodeFloat16(view.getUint16(offset, isLittleEndian)) }),
-  f4: (isLittleEndian) => ({ size: 4, read: (view, offset) => view.getFloat32(offset, isLittleEndian) }),
-  f8: (isLittleEndian) => ({ size: 8, read: (view, offset) => view.getFloat64(offset, isLittleEndian) }),
-  i1: (_little) => ({ size: 1, read: (view, offset) => view.getInt8(offset) }),
-  u1: (_little) => ({ size: 1, read: (view, offset) => view.getUint8(offset) }),
+  f2: (isLittleEndian) => ({
+    byteSize: 2,
+    read: (view, offset) => decodeFloat16(view.getUint16(offset, isLittleEndian)),
+  }),
+  f4: (isLittleEndian) => ({ byteSize: 4, read: (view, offset) => view.getFloat32(offset, isLittleEndian) }),
+  f8: (isLittleEndian) => ({ byteSize: 8, read: (view, offset) => view.getFloat64(offset, isLittleEndian) }),
+  i1: (_little) => ({ byteSize: 1, read: (view, offset) => view.getInt8(offset) }),
+  u1: (_little) => ({ byteSize: 1, read: (view, offset) => view.getUint8(offset) }),
 } satisfies Record<string, (isLittleEndian: boolean) => NumberType>;
 
 export type NumpyDtype = keyof typeof types;
@@ -41,9 +44,9 @@ export function numberType(name: NumpyDtype, isLittleEndian = true): NumberType 
   return types[name](isLittleEndian);
 }
 
-export function decodeNumbers(bytes: Uint8Array, { size, read }: NumberType): Float64Array {
+export function decodeNumbers(bytes: Uint8Array, { byteSize, read }: NumberType): Float64Array {
   const view = toDataView(bytes);
-  const values = new Float64Array(Math.floor(bytes.length / size));
-  for (let index = 0; index < values.length; index += 1) values[index] = read(view, index * size);
+  const values = new Float64Array(Math.floor(bytes.length / byteSize));
+  for (let index = 0; index < values.length; index += 1) values[index] = read(view, index * byteSize);
   return values;
 }

@@ -60,7 +60,7 @@ function areNumbers(list: ArrayLike<unknown>): list is ArrayLike<number> {
 export function parseCellVector(cell: unknown, packing?: Packing): ArrayLike<number> | string {
   if (isMissing(cell) || Number.isNaN(cellNumber(cell) ?? 0)) return [];
   const bytes = packing && bytesInCell(cell);
-  if (packing && bytes && bytes.length % packing.size === 0) return decodeNumbers(bytes, packing);
+  if (packing && bytes && bytes.length % packing.byteSize === 0) return decodeNumbers(bytes, packing);
   if (typeof cell === "string") return parseNumberList(cell);
   const list = elementsOf(cell) ?? decodeMongoVector(cell);
   if (list === undefined) return `${describeCell(cell)} is not a list of numbers`;

@@ -77,9 +77,9 @@ export function surveySheet(sheet: Sheet, { vectorColumns }: VectorReadOptions):
 export function columnNamed(
   { sheet, columns }: SheetSurvey,
   requestedName: string,
-  choices: VectorReadOptions,
+  parseOptions: VectorReadOptions,
 ): SheetColumn | undefined {
-  const { idColumn, vectorColumns = "" } = choices;
+  const { idColumn, vectorColumns = "" } = parseOptions;
   const namedColumn =
     columns.find((column) => column.name === requestedName) ??
     columns.find((column) => matchesNameSuffix(column.name, requestedName, sheet.path));
@@ -105,23 +105,23 @@ export function rejectUnknownColumn(option: string, requestedName: string, surve
 export function findRequestedIdColumn(
   survey: SheetSurvey,
   requestedName: string,
-  choices: VectorReadOptions,
+  parseOptions: VectorReadOptions,
 ): SheetColumn | undefined {
   const similarColumn = survey.columns.find(
     ({ name }) => survey.sheet.fields && matchesColumnName(name, normalizeColumnName(requestedName)),
   );
-  return columnNamed(survey, requestedName, choices) ?? similarColumn;
+  return columnNamed(survey, requestedName, parseOptions) ?? similarColumn;
 }
 
 /** Finds the user's vector columns in every sheet that has them. A full name outranks a suffix match. */
 export function findRequestedVectorColumns(
   surveys: readonly SheetSurvey[],
   requestedName: string,
-  choices: VectorReadOptions,
+  parseOptions: VectorReadOptions,
 ): VectorCandidate[] {
   return surveys.flatMap((survey) => {
     const rowSurvey = { ...survey, columns: rowColumns(survey) };
-    const find = (name: string) => columnNamed(rowSurvey, name, choices)?.index;
+    const find = (name: string) => columnNamed(rowSurvey, name, parseOptions)?.index;
     const singleIndex = find(requestedName);
     const columnIndexes = singleIndex === undefined ? parseColumnRange(requestedName, find) : [singleIndex];
     const vector = columnIndexes?.flatMap((columnIndex) => survey.columns[columnIndex] ?? []);
@@ -300,10 +300,10 @@ function rejectNoVectors({ sheet, columns }: SheetSurvey): never {
   );
 }
 
-export function decideColumns(allSurveys: readonly SheetSurvey[], choices: VectorReadOptions): ColumnDecision {
-  const { idColumn, vectorColumns, queries = false, dimension } = choices;
+export function decideColumns(allSurveys: readonly SheetSurvey[], parseOptions: VectorReadOptions): ColumnDecision {
+  const { idColumn, vectorColumns, queries = false, dimension } = parseOptions;
   const idsOf = (survey: SheetSurvey): IdChoice => {
-    const id = idColumn === undefined ? undefined : findRequestedIdColumn(survey, idColumn, choices);
+    const id = idColumn === undefined ? undefined : findRequestedIdColumn(survey, idColumn, parseOptions);
     return id === undefined ? guessIdColumn(survey) : { id };
   };
   const ids = new Map(allSurveys.map((survey) => [survey, idsOf(survey)]));
@@ -316,7 +316,7 @@ export function decideColumns(allSurveys: readonly SheetSurvey[], choices: Vecto
   const requested =
     numeric.length > 0 || vectorColumns === undefined
       ? numeric
-      : findRequestedVectorColumns(allSurveys, vectorColumns, choices);
+      : findRequestedVectorColumns(allSurveys, vectorColumns, parseOptions);
   // The option may also name a table. It describes the data file, so a query file need not match it.
   const tables = allSurveys.filter(
     ({ sheet }) => vectorColumns !== undefined && matchesNameSuffix("", vectorColumns, sheet.path),
@@ -340,7 +340,8 @@ export function decideColumns(allSurveys: readonly SheetSurvey[], choices: Vecto
   const { id, mostRepeats, note }: IdChoice = choice;
   const usedColumns = new Set([id, ...vector, survey.sheet.fields && survey.columns[survey.sheet.keys?.column ?? -1]]);
   const freeColumns = survey.columns.filter((column) => isLabel(column) && !usedColumns.has(column));
-  const text = choices.model === undefined ? readableTextColumn(freeColumns, choice) : textColumn(freeColumns, choice);
+  const text =
+    parseOptions.model === undefined ? readableTextColumn(freeColumns, choice) : textColumn(freeColumns, choice);
   const idSource =
     id && mostRepeats !== undefined ? { name: describeColumn(id), mostRepeats, areTexts: !text } : undefined;
   const notes = [...(note === undefined ? [] : [note]), ...vectorNotes(chosenVector, id, requested.length === 0)];

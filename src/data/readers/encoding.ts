@@ -23,8 +23,10 @@ function looksLikeUtf16(bytes: Uint8Array): boolean {
 export function isBinary(bytes: Uint8Array, { encoding = "" }: VectorReadOptions): boolean {
   if (encodingFromBom(bytes) !== undefined || looksLikeUtf16(bytes) || /16/.test(encoding)) return false;
   const head = bytes.subarray(0, 1 << 12);
-  const controls = head.filter((byte) => byte < 9).length;
-  return controls > 0 && (controls * 4 > head.length || new TextDecoder().decode(head).split("\ufffd").length > 3);
+  const controlCount = head.filter((byte) => byte < 9).length;
+  return (
+    controlCount > 0 && (controlCount * 4 > head.length || new TextDecoder().decode(head).split("\ufffd").length > 3)
+  );
 }
 
 function refuseText(message: string): never {

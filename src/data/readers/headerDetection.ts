@@ -38,13 +38,13 @@ export function readPreamble(bytes: Uint8Array): { from: TextLine; comments: Row
 
 /** The numbers of rows and columns in the first line of a file of word vectors. */
 export interface DeclaredShape {
-  readonly rows: number;
+  readonly rowCount: number;
   readonly dimension: number;
 }
 
 interface Layout {
   /** Number of records above the first row. */
-  readonly skip: number;
+  readonly skippedRows: number;
   readonly header: Row | undefined;
   /** True if the names of the columns are in a comment line. */
   readonly isCommented: boolean;
@@ -72,7 +72,7 @@ function widthOf(rows: readonly Row[], isSpaced: boolean): number {
 /** The numbers of rows and columns in the first line, if it has whole numbers and the rows below look different. */
 function countsOf([firstRow = [], ...laterRows]: readonly Row[], isSpaced: boolean): DeclaredShape | undefined {
   if (firstRow.length < 2 || firstRow.length > 3 || !firstRow.every((cell) => /^\d+$/.test(cell))) return undefined;
-  const counts = { rows: Number(firstRow[0]), dimension: Number(firstRow[1]) };
+  const counts = { rowCount: Number(firstRow[0]), dimension: Number(firstRow[1]) };
   const width = widthOf(laterRows, isSpaced);
   // Deeplearning4j adds the number of documents.
   if (firstRow.length === 3) return isSpaced && width !== 3 && counts.dimension === width - 1 ? counts : undefined;
@@ -99,13 +99,15 @@ function detectHeader(firstRow: Row, rowsBelow: readonly Row[], width: number, i
   const dataNames = names.filter((cell, index) => cell.trim() !== "" && isData(cell, index));
   const textNames = dataNames.filter((cell) => columnKind([cell], 3).kind === "text" || isMissing(cell));
   // A first row may lack its vector, and have "NA" or "None" in its place.
-  const terms = textNames.filter((cell) => !isMissing(cell)).length;
-  if ((isLegacy ? textNames.length : terms) > 0 && textNames.length === dataNames.length)
+  const termCount = textNames.filter((cell) => !isMissing(cell)).length;
+  if ((isLegacy ? textNames.length : termCount) > 0 && textNames.length === dataNames.length)
     return { names, hasNumbers: false };
   // Words above columns of numbers are names, whatever else is among them: the terms of a text may be "00" or "nan".
   const otherCount = dataNames.length - textNames.length - dataNames.filter(isWholeNumber).length;
   const areTerms =
-    terms > otherCount * 2 && (terms > 1 || kinds.includes("number")) && new Set(dataNames).size === dataNames.length;
+    termCount > otherCount * 2 &&
+    (termCount > 1 || kinds.includes("number")) &&
+    new Set(dataNames).size === dataNames.length;
   return areTerms || isNumericHeader(names, headerCells[0] ?? "-", rowsBelow, isLegacy)
     ? { names, hasNumbers: true }
     : undefined;
@@ -139,20 +141,20 @@ export function detectTableLayout(
   const types = typeLines(sample);
   if (types > 0) {
     const layout = detectTableLayout([...sample.slice(0, 1), ...sample.slice(1 + types)], isSpaced, comment, isLegacy);
-    return { ...layout, skip: layout.skip + types };
+    return { ...layout, skippedRows: layout.skippedRows + types };
   }
   const notes: string[] = [];
   const counts = countsOf(sample, isSpaced);
-  let skip = counts === undefined ? 0 : 1;
-  for (; ; skip += 1) {
-    const [firstRow = [], ...rowsBelow] = sample.slice(skip);
+  let skippedRows = counts === undefined ? 0 : 1;
+  for (; ; skippedRows += 1) {
+    const [firstRow = [], ...rowsBelow] = sample.slice(skippedRows);
     if (rowsBelow.length === 0 || !isTitle(firstRow, rowsBelow, widthOf(rowsBelow, isSpaced), isSpaced)) break;
     notes.push(`${quoteCell(firstRow.join(" ").trim())} above the table was left out.`);
   }
-  const rows = sample.slice(skip);
+  const rows = sample.slice(skippedRows);
   const [firstRow = [], ...rowsBelow] = rows;
   const width = widthOf(rows, isSpaced);
-  const wide = { skip, counts, notes, isCommented: false, header: undefined };
+  const wide = { skippedRows, counts, notes, isCommented: false, header: undefined };
   if (counts !== undefined) return { ...wide, width: countedWidth(counts, rows, width) };
   const commentHeader = comment === undefined ? undefined : detectHeader(comment, rows, width);
   if (commentHeader?.names.length === width) return { ...wide, header: commentHeader.names, isCommented: true, width };
@@ -161,7 +163,7 @@ export function detectTableLayout(
   if (header === undefined) return { ...wide, width };
   if (header.hasNumbers)
     notes.push(`The first row (${formatColumnNames(firstRow.filter(Boolean))}) was read as the header.`);
-  return { ...wide, skip: skip + 1, header: header.names, width: header.names.length };
+  return { ...wide, skippedRows: skippedRows + 1, header: header.names, width: header.names.length };
 }
 
 /** The number of cells in a row if the first line gives the dimension: one more if each row begins with a word. */

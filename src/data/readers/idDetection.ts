@@ -4,9 +4,9 @@ import { cellLabel } from "./cellValues.ts";
 
 /** Facts about the cells of a column, usually the first one. Empty cells are not counted. */
 export interface ColumnProfile {
-  readonly integers: number;
-  readonly numbers: number;
-  readonly texts: number;
+  readonly integerCount: number;
+  readonly numberCount: number;
+  readonly textCount: number;
   /** True if all numbers are whole, also if written as "3.0". */
   readonly areWholeNumbers: boolean;
   /** True if at most 1 % of the cells repeat an earlier one. */
@@ -28,16 +28,19 @@ export function describeDuplicateIds(name: string): string {
 /** Counts the kinds of cells in a column, and checks whether its values are distinct and whole. */
 export function profileColumn(column: readonly unknown[]): ColumnProfile {
   const cells = column.map((cell) => cellLabel(cell) ?? "").filter((cell) => cell.trim() !== "");
-  const rows = cells.length;
-  const integers = cells.filter(isInteger).length;
+  const rowCount = cells.length;
+  const integerCount = cells.filter(isInteger).length;
   const numbers = cells.filter((cell) => parseCellNumber(cell) !== undefined);
   return {
-    integers,
-    numbers: numbers.length - integers,
-    texts: rows - numbers.length,
+    integerCount,
+    numberCount: numbers.length - integerCount,
+    textCount: rowCount - numbers.length,
     areWholeNumbers: numbers.every(isWholeNumber),
-    isDistinct: rows > 0 && rows - new Set(cells).size <= rows * STRICT_DUPLICATE_SHARE,
-    isCounter: rows > 1 && integers === rows && cells.every((cell, index) => Number(cell) === Number(cells[0]) + index),
+    isDistinct: rowCount > 0 && rowCount - new Set(cells).size <= rowCount * STRICT_DUPLICATE_SHARE,
+    isCounter:
+      rowCount > 1 &&
+      integerCount === rowCount &&
+      cells.every((cell, index) => Number(cell) === Number(cells[0]) + index),
   };
 }
 
@@ -68,9 +71,9 @@ export function classifyFirstColumn(
   cells: ColumnProfile,
   { name, isNamed, count, areWholeNumbers, isApart: apart }: Context,
 ): IdAnswer {
-  const { integers, numbers, texts, isDistinct, isCounter } = cells;
-  if (numbers > 0 && numbers >= texts) return isNamed && cells.areWholeNumbers && isDistinct ? "yes" : "no";
-  if (texts > integers) return isDistinct || name === undefined ? "yes" : "no";
+  const { integerCount, numberCount, textCount, isDistinct, isCounter } = cells;
+  if (numberCount > 0 && numberCount >= textCount) return isNamed && cells.areWholeNumbers && isDistinct ? "yes" : "no";
+  if (textCount > integerCount) return isDistinct || name === undefined ? "yes" : "no";
   if (!isDistinct) return "no";
   const isApart = !areWholeNumbers && (name === undefined || apart);
   const isLeftOver = count >= 2 * DIMENSION_MULTIPLE && count % DIMENSION_MULTIPLE === 0;

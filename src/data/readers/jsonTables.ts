@@ -164,7 +164,7 @@ function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices
     sample: firstRows.map((row) => fields.map(({ cellOf }) => cellOf(row))),
     keys: hasKeys ? { column: fields.length - 1, isRowNumber: areKeysNumbers, maxRepeatShare: 1 } : undefined,
     form: vectorPath.rows ? "columns" : isRepeated(vectorPath) ? undefined : "record",
-    rows: size,
+    rowCount: size,
     feed,
   };
 }

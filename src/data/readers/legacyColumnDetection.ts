@@ -225,7 +225,7 @@ function chooseTableColumns(
       classifyFirstColumn(profile, {
         name,
         // Version 3 took any distinct whole numbers in the first column for ids.
-        isNamed: choices.model === 3 ? profile.numbers === 0 : name !== undefined && wasIdName(name, model),
+        isNamed: choices.model === 3 ? profile.numberCount === 0 : name !== undefined && wasIdName(name, model),
         count: vectorColumns.length,
         areWholeNumbers: vectorColumns.every(({ kind }) => kind === "integer"),
         isApart: legacyGroup(vectorColumns) !== undefined || vectorColumns.some(({ kind }) => !isNumeric(kind)),

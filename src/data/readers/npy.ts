@@ -16,7 +16,7 @@ export interface NpyArray {
   readonly axes: readonly number[];
   readonly isColumnMajor: boolean;
   /** Position in the file of the first value. */
-  readonly data: number;
+  readonly dataOffset: number;
 }
 
 /** The header of a .npy file, with the file's bytes. The numbers are not read yet. */
@@ -27,21 +27,29 @@ export function parseNpyHeader(bytes: Uint8Array): NpyArray {
   const truncationMessage = `The file ends at byte ${bytes.length}, within its header: it is truncated.`;
   if (bytes.length < start) rejectFile(truncationMessage);
   if (major < 1 || major > 3) rejectFile(`Version ${major} of the NumPy format, at byte 6, is not supported.`);
-  const data = start + (major === 1 ? view.getUint16(8, true) : view.getUint32(8, true));
-  if (data > bytes.length) rejectFile(truncationMessage);
-  const text = tryDecodeUtf8(bytes, { start, end: data }) ?? rejectFile(`The header at byte ${start} is not text.`);
+  const dataOffset = start + (major === 1 ? view.getUint16(8, true) : view.getUint32(8, true));
+  if (dataOffset > bytes.length) rejectFile(truncationMessage);
+  const text =
+    tryDecodeUtf8(bytes, { start, end: dataOffset }) ?? rejectFile(`The header at byte ${start} is not text.`);
   const [, byteOrderMark, quotedType, type = quotedType] =
     /'descr'\s*:\s*(?:'([<>=|]?)([^']*)'|([^,]*))/.exec(text) ?? [];
   const fortranOrder = /'fortran_order'\s*:\s*(True|False)/.exec(text)?.[1];
   const shape = /'shape'\s*:\s*\(([\d\s,L]*)\)/.exec(text)?.[1];
   if (fortranOrder === undefined || shape === undefined) rejectFile("The header gives no shape and order.");
   const axes = [...shape.matchAll(/\d+/g)].map(([digits]) => Number(digits));
-  return { bytes, type, isLittleEndian: byteOrderMark !== ">", axes, isColumnMajor: fortranOrder === "True", data };
+  return {
+    bytes,
+    type,
+    isLittleEndian: byteOrderMark !== ">",
+    axes,
+    isColumnMajor: fortranOrder === "True",
+    dataOffset,
+  };
 }
 
 /** Refuses an array that is not a complete matrix of numbers, or too large. Returns its size and type of numbers. */
 function validateMatrix(array: NpyArray, choices: VectorReadOptions) {
-  const { bytes, data, axes } = array;
+  const { bytes, dataOffset, axes } = array;
   if (array.type === undefined) rejectFile("The header at byte 10 names no number type.");
   if (!isSupportedDtype(array.type))
     rejectFile(`The number type ${quoteCell(array.type)} is not supported. Convert the array to f2, f4, f8, i1 or u1.`);
@@ -52,9 +60,11 @@ function validateMatrix(array: NpyArray, choices: VectorReadOptions) {
   const [dimension = 0, rows = 1] = axes.toReversed();
   if (dimension === 0) rejectFile("Row 1 has no numbers.");
   checkSize(rows, dimension, choices);
-  const end = data + rows * dimension * type.size;
+  const end = dataOffset + rows * dimension * type.byteSize;
   if (bytes.length < end) {
-    const row = array.isColumnMajor ? "" : `, in row ${Math.floor((bytes.length - data) / dimension / type.size) + 1}`;
+    const row = array.isColumnMajor
+      ? ""
+      : `, in row ${Math.floor((bytes.length - dataOffset) / dimension / type.byteSize) + 1}`;
     rejectFile(`The file ends at byte ${bytes.length}${row}, but should end at ${end}: it is truncated.`);
   }
   if (bytes.length > end) rejectFile(`The file has extra data after its last row, which ends at byte ${end}.`);
@@ -68,13 +78,13 @@ export function* matrixRows(
   table: RowSink["table"],
 ): Generator<Float64Array> {
   const { rows, dimension, type } = validateMatrix(array, choices);
-  const { size, read } = type;
+  const { byteSize, read } = type;
   const view = toDataView(array.bytes);
   const values = new Float64Array(dimension);
-  const [rowStep, columnStep] = array.isColumnMajor ? [size, size * rows] : [size * dimension, size];
+  const [rowStep, columnStep] = array.isColumnMajor ? [byteSize, byteSize * rows] : [byteSize * dimension, byteSize];
   for (let row = 0; row < rows; row += 1) {
     if (table.skipsNextRow()) continue;
-    const start = array.data + row * rowStep;
+    const start = array.dataOffset + row * rowStep;
     for (let column = 0; column < dimension; column += 1) values[column] = read(view, start + column * columnStep);
     yield values;
   }

@@ -35,13 +35,13 @@ function readInteger(
 /**
  * The reader of the texts or whole numbers in an array with one axis; undefined for other types or an incomplete array.
  */
-export function createNpyLabelReader({ bytes, type = "", isLittleEndian: isLittle, axes, data }: NpyArray) {
+export function createNpyLabelReader({ bytes, type = "", isLittleEndian: isLittle, axes, dataOffset }: NpyArray) {
   const [, kind = "", length = ""] = /^([USiu])(\d+)$/.exec(type) ?? [];
   const size = Number(length) * (kind === "U" ? BYTES_PER_CHARACTER : 1);
-  if (kind === "" || data + size * (axes[0] ?? 0) !== bytes.length) return undefined;
+  if (kind === "" || dataOffset + size * (axes[0] ?? 0) !== bytes.length) return undefined;
   const view = toDataView(bytes);
   return (row: number): string | undefined => {
-    const offset = data + row * size;
+    const offset = dataOffset + row * size;
     if (kind === "U") return characters(view, offset, Number(length), isLittle);
     if (kind !== "S") return readInteger(view, offset, kind, size, isLittle);
     const zero = bytes.subarray(offset, offset + size).indexOf(0);

@@ -78,9 +78,9 @@ function sheetOf(
   arrays: ReadonlyMap<string, NpyArray>,
   choices: VectorReadOptions,
 ): Sheet {
-  const [dimension = 0, rows = 1] = matrix.axes.toReversed();
+  const [dimension = 0, rowCount = 1] = matrix.axes.toReversed();
   const siblings = [...arrays].filter(
-    ([, array]) => array !== matrix && array.axes.length === 1 && array.axes[0] === rows,
+    ([, array]) => array !== matrix && array.axes.length === 1 && array.axes[0] === rowCount,
   );
   const labels = siblings.map(([arrayName, array]) => ({
     name: arrayName,
@@ -97,11 +97,12 @@ function sheetOf(
     header: [...columns.map((column) => column.name), name],
     fields: [...fields, { names: [name], origin: "row" }],
     width: columns.length + 1,
-    sample: Array.from({ length: Math.min(SAMPLE_ROWS + 1, rows) }, (_, row) => cellsOf(example, row)),
+    sample: Array.from({ length: Math.min(SAMPLE_ROWS + 1, rowCount) }, (_, row) => cellsOf(example, row)),
     form: "matrix",
-    rows,
+    rowCount,
     feed({ table, addRow }) {
-      for (const values of matrixRows(matrix, choices, table)) addRow(cellsOf(values, table.rows), table.rows / rows);
+      for (const values of matrixRows(matrix, choices, table))
+        addRow(cellsOf(values, table.rows), table.rows / rowCount);
       const describeSkipped = ({ name, array }: (typeof unread)[number]) =>
         `Array ${quoteCell(name)} holds values of type ${quoteCell(array.type ?? "")}, which were left out.`;
       return [...byteVectorNotes(matrix), ...unread.map(describeSkipped)];

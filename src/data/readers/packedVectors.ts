@@ -47,7 +47,7 @@ export function decodeMongoVector(cell: unknown): ArrayLike<number> | undefined 
 const PACKINGS: readonly Packing[] = [
   { name: "float32", ...numberType("f4") },
   { name: "float64", ...numberType("f8") },
-  { name: "big-endian bfloat16", size: 2, read: (view, offset) => floatOfBits(view.getInt16(offset) << 16) },
+  { name: "big-endian bfloat16", byteSize: 2, read: (view, offset) => floatOfBits(view.getInt16(offset) << 16) },
   { name: "big-endian float32", ...numberType("f4", false) },
   { name: "big-endian float64", ...numberType("f8", false) },
   { name: "float16", ...numberType("f2") },
@@ -80,12 +80,12 @@ export function detectPacking(cells: readonly unknown[], rank: number): Packing 
   const packing = PACKINGS.slice(0, rank < 4 ? undefined : 2).find((type) => {
     if (
       byteArrays.some(
-        ({ length }) => length % type.size > 0 || (rank > 2 && length < MIN_UNNAMED_DIMENSION * type.size),
+        ({ length }) => length % type.byteSize > 0 || (rank > 2 && length < MIN_UNNAMED_DIMENSION * type.byteSize),
       )
     )
       return false;
     const values = byteArrays.flatMap((bytes) => [...decodeNumbers(bytes.subarray(0, 1 << 12), type)]);
-    return lookLikeEmbeddings(values, type.size === 2 ? 100 : 1e6);
+    return lookLikeEmbeddings(values, type.byteSize === 2 ? 100 : 1e6);
   });
   const areDigits = rank < 3 && cells.every((cell) => typeof cell === "string" && /^[\da-f]+$/i.test(cell));
   return packing ?? (areDigits ? { name: "int8", ...numberType("i1") } : undefined);

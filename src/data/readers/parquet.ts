@@ -62,7 +62,7 @@ export function parquetSheet(bytes: Uint8Array): Promise<Sheet> {
   const file = { byteLength: bytes.length, slice: (start: number, end?: number) => bytes.slice(start, end).buffer };
   return createTypedSheet({
     names,
-    rows: Number(metadata.num_rows),
+    rowCount: Number(metadata.num_rows),
     pandas: metadata.key_value_metadata?.find(({ key }) => key === "pandas")?.value,
     notes: [],
     async read(columnIndexes, rows, onRow) {

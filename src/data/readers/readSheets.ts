@@ -73,19 +73,19 @@ function parseId(cell: unknown, location: string): string {
   return cellLabel(cell) ?? rejectFile(`${location}: the id is ${describeCell(cell)}, not a string or a number.`);
 }
 
-async function readRows(decision: ColumnDecision, choices: VectorReadOptions): Promise<ReadTable> {
+async function readRows(decision: ColumnDecision, readOptions: VectorReadOptions): Promise<ReadTable> {
   const { sheet, vector, texts, textOf, idSource } = decision;
-  const id = choices.queries === true ? undefined : decision.id?.index;
-  const table = new TableBuilder(choices, sheet.rows);
+  const id = readOptions.queries === true ? undefined : decision.id?.index;
+  const table = new TableBuilder(readOptions, sheet.rowCount);
   const list = vector.length === 1 && !isNumeric(vector[0]?.kind) ? vector[0] : undefined;
   let location = "";
   const readVector: VectorReader = list
     ? (cells) => parseCellVector(cells[list.index], list.packing)
-    : createMultiColumnReader(decision, choices, () => location);
+    : createMultiColumnReader(decision, readOptions, () => location);
   const firstVector = list?.cells.map((cell) => parseCellVector(cell, list.packing)).find(isPresentVector);
   const notes = await sheet.feed({
     table,
-    choices,
+    readOptions,
     id,
     neededColumns: [...vector, ...texts].map(({ index }) => index).concat(id ?? []),
     dimension: list ? (firstVector?.length ?? 0) : vector.length,

@@ -75,8 +75,10 @@ function hasEmbedding(survey: SheetSurvey): boolean {
 }
 
 function estimateTextSize(survey: SheetSurvey): number {
-  const { rows = 0, sample } = survey.sheet;
-  return rowColumns(survey).reduce((sum, column) => sum + measureText(column), 0) * Math.max(1, rows / sample.length);
+  const { rowCount = 0, sample } = survey.sheet;
+  return (
+    rowColumns(survey).reduce((sum, column) => sum + measureText(column), 0) * Math.max(1, rowCount / sample.length)
+  );
 }
 
 function formatTableName({ sheet }: SheetSurvey): string {

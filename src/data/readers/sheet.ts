@@ -22,7 +22,7 @@ export interface SheetField {
 /** Receives the rows of a sheet. */
 export interface RowSink {
   readonly table: Pick<TableBuilder, "rows" | "skipsNextRow" | "leaveOut">;
-  readonly choices: VectorReadOptions;
+  readonly readOptions: VectorReadOptions;
   /** The columns whose cells `addRow` needs. */
   readonly neededColumns: readonly number[];
   readonly id: number | undefined;
@@ -55,7 +55,7 @@ export interface Sheet {
    */
   readonly form?: "typed" | "matrix" | "record" | "columns" | undefined;
   /** The estimated number of rows, for which memory is reserved. */
-  readonly rows?: number;
+  readonly rowCount?: number;
   /** Reads a number in a text, if the table has a notation of its own. */
   readonly numberOf?: ((cell: string) => number | undefined) | undefined;
   /** Passes every row to `taker`, and returns notes for the user. */

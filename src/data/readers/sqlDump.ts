@@ -135,7 +135,7 @@ function sheetOf([name, { header, rows }]: readonly [string, DumpedTable]): Shee
     }
     return [];
   };
-  return { path: name.replaceAll(NAME_QUOTES, "$1").split("."), header, width, sample, rows: rows.length, feed };
+  return { path: name.replaceAll(NAME_QUOTES, "$1").split("."), header, width, sample, rowCount: rows.length, feed };
 }
 
 /** Returns one sheet per table, or undefined if the file is not an SQL dump. */

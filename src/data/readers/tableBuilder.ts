@@ -73,7 +73,7 @@ function scale(values: ArrayLike<number>, largest: number, target: Float32Array,
 }
 
 export class TableBuilder {
-  readonly #choices: VectorReadOptions;
+  readonly #readOptions: VectorReadOptions;
   readonly #expected: number;
   readonly #acceptedRows: AcceptedRow[] = [];
   readonly #seenIds = new Set<string>();
@@ -88,14 +88,14 @@ export class TableBuilder {
   rows = 0;
 
   /** `expected` is the estimated number of rows, for which memory is reserved. */
-  constructor(choices: VectorReadOptions, expected = 1_024) {
-    this.#choices = choices;
+  constructor(readOptions: VectorReadOptions, expected = 1_024) {
+    this.#readOptions = readOptions;
     this.#expected = expected;
   }
 
   /** True if the next row must be skipped: it is not in the sample, or no more rows fit. The call counts such a row. */
   skipsNextRow(): boolean {
-    const isSampled = isInSample(this.rows, this.#choices.sample);
+    const isSampled = isInSample(this.rows, this.#readOptions.sample);
     if (isSampled && this.#acceptedRows.length < rowsThatFit(this.#dimension)) return false;
     this.#exceedsLimit ||= isSampled;
     this.rows += 1;
@@ -104,7 +104,7 @@ export class TableBuilder {
 
   /** Counts a row without a vector. A file of queries with such a row is refused, since each query needs a vector. */
   leaveOut(location: string): void {
-    if (this.#choices.queries === true) rejectFile(`${location} has no vector.`);
+    if (this.#readOptions.queries === true) rejectFile(`${location} has no vector.`);
     this.#count(NO_VECTOR, location);
     this.rows += 1;
   }
@@ -112,7 +112,7 @@ export class TableBuilder {
   /** Adds a row. `progress` is the part of the file that has been read, from 0 to 1. */
   add({ location, values, id, text = "" }: Row, progress = 0): void {
     if (this.skipsNextRow()) return;
-    const { queries = false, leavesOutNonFinite = false, onProgress } = this.#choices;
+    const { queries = false, leavesOutNonFinite = false, onProgress } = this.#readOptions;
     if (this.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(progress);
     if (values.length !== this.#dimension) this.#setDimension(values.length, location);
     if (id === "") rejectFile(`${location} has an empty id.`);
@@ -167,7 +167,7 @@ export class TableBuilder {
   }
 
   *#notes(): Generator<string> {
-    const { sample } = this.#choices;
+    const { sample } = this.#readOptions;
     if (sample) yield describeSample(sample, this.#acceptedRows.length, this.rows);
     for (const reason of SKIP_REASONS) {
       const { firstLocation = "", count = 0 } = this.#skippedByReason.get(reason) ?? {};
@@ -196,8 +196,8 @@ export class TableBuilder {
   #setDimension(length: number, location: string): void {
     const lengthText = `${location} has ${formatCountedNoun(length, "number")}`;
     if (this.#dimension > 0) rejectFile(`${lengthText}; the rows before it have ${this.#dimension}.`);
-    checkSize(1, length, this.#choices, location);
-    const { dimension = length } = this.#choices;
+    checkSize(1, length, this.#readOptions, location);
+    const { dimension = length } = this.#readOptions;
     if (length !== dimension) rejectFile(`${lengthText}; the data has ${dimension} in every row.`);
     this.#dimension = length;
   }

@@ -59,9 +59,9 @@ export async function readTextRows(
   sheet: Sheet,
   columns: readonly SheetColumn[],
   id: SheetColumn | undefined,
-  choices: VectorReadOptions,
+  readOptions: VectorReadOptions,
 ): Promise<TextRows> {
-  const { sample, idColumn, onProgress, queries } = choices;
+  const { sample, idColumn, onProgress, queries } = readOptions;
   const unreadable: string[] = [];
   const rows: TextRow[] = [];
   let [skippedCount, firstSkipped, characters, exceedsLimit] = [0, "", 0, false];
@@ -86,7 +86,7 @@ export async function readTextRows(
   };
   const sheetNotes = await sheet.feed({
     table,
-    choices,
+    readOptions,
     id: id?.index,
     neededColumns: columns.concat(id ?? []).map(({ index }) => index),
     dimension: 0,

@@ -48,7 +48,7 @@ function checkRows(sample: readonly Cells[]): void {
 }
 
 /** Refuses a file with another number of rows than its first line says, except the beginning of a large file. */
-function checkCounts({ rows: expected }: DeclaredShape, rows: number, bytes: Uint8Array): void {
+function checkCounts({ rowCount: expected }: DeclaredShape, rows: number, bytes: Uint8Array): void {
   if (rows === expected || (expected > MAX_ROWS && rows < expected && rows > 0 && bytes.at(-1) === LINE_FEED)) return;
   const problem = rows < expected ? "the file is truncated" : "the count does not match the data";
   rejectFile(
@@ -129,9 +129,9 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
   const hasDecimalCommas = haveDecimalCommas(rawRows);
   const firstRows = hasDecimalCommas ? rawRows.map((cells) => cells.map(withDecimalPoint)) : rawRows;
   const layout = detectTableLayout(firstRows, isSpaced, preamble.comments.slice(-1).map(split)[0], isLegacy);
-  const { counts, skip } = layout;
+  const { counts, skippedRows } = layout;
   if (counts?.dimension === 0) rejectFile("The first line says that rows have no numbers.");
-  const rows = firstRows.slice(skip);
+  const rows = firstRows.slice(skippedRows);
   if (rows.length === 0 && counts !== undefined) checkCounts(counts, 0, bytes);
   // Fail early: classifying this many columns would take longer than reading a whole file.
   const numbers = rows[0]?.filter((cell) => parseCellNumber(cell) !== undefined).length ?? 0;
@@ -148,13 +148,13 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
     return valueCells && [...cells.slice(0, index.length), ...valueCells];
   };
   const fittedRows = rows
-    .map((cells, row) => fitToWidth(cells, firstRecords[skip + row]?.start))
+    .map((cells, row) => fitToWidth(cells, firstRecords[skippedRows + row]?.start))
     .filter((cells) => !!cells);
   const firstCellOf = (record: TextLine) => split(firstCellText(bytes, record, style))[0];
-  const firstCells = Array.from(records(skip + MAX_ROWS), firstCellOf).slice(skip);
-  const { texts, integers } = profileColumn(isSpaced ? firstCells : []);
+  const firstCells = Array.from(records(skippedRows + MAX_ROWS), firstCellOf).slice(skippedRows);
+  const { textCount, integerCount } = profileColumn(isSpaced ? firstCells : []);
   // In a file of word vectors each row begins with a word, which is the id even if some words are repeated.
-  const hasWords = counts === undefined ? header === undefined && texts > integers : width > counts.dimension;
+  const hasWords = counts === undefined ? header === undefined && textCount > integerCount : width > counts.dimension;
 
   const refuseWidth = (location: string, cellCount: number, wordCount: number): never => {
     if (isSpaced)
@@ -164,7 +164,7 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
     rejectFile(`${location} has ${formatCountedNoun(cellCount, "column")}; the other rows have ${width}.`);
   };
   const feed = ({ table, id, addRow }: RowSink) => {
-    let [rowsToSkip, comments] = [skip, preamble.comments.length - Number(layout.isCommented)];
+    let [rowsToSkip, comments] = [skippedRows, preamble.comments.length - Number(layout.isCommented)];
     for (const record of records()) {
       rowsToSkip -= 1;
       // A line with `#` may be a comment, so it must not be counted as a row of the sample before it is parsed.
@@ -185,8 +185,8 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
       // Empty rows are not counted, so row numbers differ from the file. This matters when a row has no other id.
       emptyRowCount > 0 && id === undefined && `Empty rows that were skipped: ${emptyRowCount}.`,
       counts &&
-        counts.rows !== table.rows &&
-        `The first line declares ${counts.rows} rows; the file has ${table.rows}.`,
+        counts.rowCount !== table.rows &&
+        `The first line declares ${counts.rowCount} rows; the file has ${table.rows}.`,
       hasDecimalCommas && "The numbers have decimal commas.",
     ].filter((note) => typeof note === "string");
   };
@@ -196,7 +196,7 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
     sample: fittedRows.length > 0 ? fittedRows : rows,
     firstCells,
     keys: hasWords ? { column: 0, isRowNumber: false, maxRepeatShare: LENIENT_DUPLICATE_SHARE } : undefined,
-    rows: firstCells.length,
+    rowCount: firstCells.length,
     numberOf: hasDecimalCommas ? numberWithComma : undefined,
     feed,
   };

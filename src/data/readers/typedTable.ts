@@ -8,7 +8,7 @@ import { checkSize, MAX_ROWS } from "./vectorTable.ts";
 
 interface TypedTable {
   readonly names: readonly string[];
-  readonly rows: number;
+  readonly rowCount: number;
   /** The description that the library pandas adds to the files that it writes. */
   readonly pandas: string | undefined;
   readonly notes: readonly string[];
@@ -23,15 +23,15 @@ interface TypedTable {
 export const MAX_CELLS_PER_BATCH = 1 << 22;
 const MANY_COLUMNS = 64;
 
-export async function createTypedSheet({ names, rows, pandas = "", notes, read }: TypedTable): Promise<Sheet> {
+export async function createTypedSheet({ names, rowCount, pandas = "", notes, read }: TypedTable): Promise<Sheet> {
   const firstRows = async (columns: readonly number[], maxRows: number) => {
     const collectedRows: (readonly unknown[])[] = [];
-    await read(columns, Math.min(rows, maxRows), (cells) => collectedRows.push(cells()));
+    await read(columns, Math.min(rowCount, maxRows), (cells) => collectedRows.push(cells()));
     return collectedRows;
   };
   // A column is decoded page by page. With a column for each number, the first pages are often the whole table.
-  const isReadAtOnce = names.length > MANY_COLUMNS && rows * names.length <= MAX_CELLS_PER_BATCH;
-  const loadedRows = await firstRows([...names.keys()], isReadAtOnce ? rows : SAMPLE_ROWS);
+  const isReadAtOnce = names.length > MANY_COLUMNS && rowCount * names.length <= MAX_CELLS_PER_BATCH;
+  const loadedRows = await firstRows([...names.keys()], isReadAtOnce ? rowCount : SAMPLE_ROWS);
   const sampleRows = loadedRows.slice(0, SAMPLE_ROWS);
   const columns = names.flatMap((name, columnIndex) => {
     const paths = new Map(
@@ -55,10 +55,11 @@ export async function createTypedSheet({ names, rows, pandas = "", notes, read }
     firstCells: mayBeIds ? (await firstRows([0], MAX_ROWS)).map(([cell]) => cell) : [],
     keys: index < 0 ? undefined : { column: index, isRowNumber, maxRepeatShare: STRICT_DUPLICATE_SHARE },
     form: "typed",
-    rows,
-    async feed({ table, neededColumns, dimension, choices, addRow }) {
-      checkSize(rows, dimension, choices);
-      const neededRows = choices.sample && "first" in choices.sample ? Math.min(rows, choices.sample.first) : rows;
+    rowCount,
+    async feed({ table, neededColumns, dimension, readOptions, addRow }) {
+      checkSize(rowCount, dimension, readOptions);
+      const neededRows =
+        readOptions.sample && "first" in readOptions.sample ? Math.min(rowCount, readOptions.sample.first) : rowCount;
       const columnIndexes = isReadAtOnce
         ? [...names.keys()]
         : [...new Set(neededColumns.map((column) => columns[column]?.index ?? 0))];
@@ -71,11 +72,11 @@ export async function createTypedSheet({ names, rows, pandas = "", notes, read }
           const cell = row[positions[column] ?? 0];
           cells[column] = typeof cell === "object" ? cellAt(cell, columns[column]?.path ?? []) : cell;
         }
-        addRow(cells, table.rows / rows);
+        addRow(cells, table.rows / rowCount);
       };
       if (isReadAtOnce) for (const row of loadedRows) takeRow(() => row);
       else await read(columnIndexes, neededRows, takeRow);
-      table.rows = rows;
+      table.rows = rowCount;
       return notes;
     },
   };

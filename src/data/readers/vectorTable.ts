@@ -1,5 +1,5 @@
 /** The options, results, size limits and errors shared by all vector file readers. */
-import type { FileChoices, RowSample } from "../../model/protocol/dataset.ts";
+import type { ParseOptions, RowSample } from "../../model/protocol/dataset.ts";
 
 /** Maximum number of rows in a loaded file. */
 export const MAX_ROWS = 50_000;
@@ -62,7 +62,7 @@ export type ReadResult<Content = ReadTable> =
   | ({ readonly ok: true } & Content)
   | { readonly ok: false; readonly problem: ReadProblem };
 
-export interface VectorReadOptions extends FileChoices {
+export interface VectorReadOptions extends ParseOptions {
   /** True for a file of queries: their ids are not needed, and may repeat. */
   readonly queries?: boolean | undefined;
   /** The dimension that the rows must have. */

@@ -27,7 +27,7 @@ interface ExportMetadata {
   /** The time at which the app opens the run. */
   readonly at: Micros;
   /** Events processed so far. After single-stepping, more may be due at the same time. */
-  readonly events?: number | undefined;
+  readonly eventCount?: number | undefined;
   readonly hash?: HashText | undefined;
   readonly speed: number;
 }
@@ -132,7 +132,7 @@ export function encodeRunConfig(
  */
 export function runToScenario(
   { config, commands }: RunInputs,
-  { title, at, events, hash, speed }: ExportMetadata,
+  { title, at, eventCount, hash, speed }: ExportMetadata,
 ): ScenarioFile {
   const until = serializeDuration(at);
   return {
@@ -144,7 +144,7 @@ export function runToScenario(
     actions: commandsToActions(commands, config),
     until,
     inclusive: true,
-    ...(events === undefined ? {} : { events }),
+    ...(eventCount === undefined ? {} : { events: eventCount }),
     ...(hash === undefined ? {} : { hash }),
   };
 }

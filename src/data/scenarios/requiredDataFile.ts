@@ -7,7 +7,7 @@ import {
   type RequiredDataset,
 } from "../../model/protocol/dataset.ts";
 import { describeMissingData, isDatasetInMemory } from "../datasets/loadedDatasets.ts";
-import { pickFileChoices } from "../importing/fileChoices.ts";
+import { pickParseOptions } from "../importing/fileChoices.ts";
 import type { TextFile } from "../texts/textFile.ts";
 import type { DataFile } from "./config/workloadSchema.ts";
 import type { ScenarioFile } from "./schema.ts";
@@ -23,7 +23,7 @@ function describedData(file: DataFile) {
     ...(fileDigest === undefined ? {} : { fileDigest }),
     rows,
     dimension,
-    ...pickFileChoices(file),
+    ...pickParseOptions(file),
   } satisfies ImportedDataset;
 }
 

@@ -40,11 +40,11 @@ function entryProblem(input: unknown): string {
 
 /** A list of guarantee names, and of limits keyed by metric path. */
 export const requirements = listSchema(
-  z.union([oneOf(VERDICT_NAMES), z.record(z.string(), limit.check)], { error: ({ input }) => entryProblem(input) }),
+  z.union([oneOf(VERDICT_NAMES), z.record(z.string(), limit.schema)], { error: ({ input }) => entryProblem(input) }),
 );
 
 export type RequirementsFile = z.infer<typeof requirements>;
-type LimitFile = z.infer<typeof limit.check>;
+type LimitFile = z.infer<typeof limit.schema>;
 type Bound = LimitFile["max"];
 
 const EXAMPLES: Readonly<Record<MetricUnit, string>> = {

@@ -1,12 +1,12 @@
 /** A file of texts that has been read, and its embedding into an ordinary table of vectors. */
-import type { FileChoices, ImportedDataset } from "../../model/protocol/dataset.ts";
+import type { ImportedDataset, ParseOptions } from "../../model/protocol/dataset.ts";
 import { digestOfTable } from "../datasets/digests.ts";
 import type { LoadedTable } from "../datasets/loadedDatasets.ts";
 import { EMBEDDERS, type TextEmbedder } from "./textEmbedder.ts";
 
 export interface TextFile {
   /** The file, and the choices that read it in the same way again. They name the text column, if it has a name. */
-  readonly source: Pick<ImportedDataset, "file" | "bytes" | "fileDigest"> & FileChoices;
+  readonly source: Pick<ImportedDataset, "file" | "bytes" | "fileDigest"> & ParseOptions;
   readonly ids: readonly string[];
   readonly texts: readonly string[];
   /** One line on where the ids and the texts come from. */

@@ -23,7 +23,7 @@ function countAnswers({ shards }: Probe): readonly number[] {
 function countRestarts({ run }: ScriptedRun): number {
   let restarts = 0;
   for (const { state } of run.clusters)
-    for (const { incarnation } of state.members) restarts += Math.max(0, incarnation - 1);
+    for (const { incarnation } of state.replicas) restarts += Math.max(0, incarnation - 1);
   return restarts;
 }
 

@@ -29,8 +29,8 @@ export function listCaveats(
   const table = presetOfSetup(setup)?.database.settings;
   if (table === undefined) return [];
   const [originalValues, changedValues] = [readValues(table, setup), readValues(table, changed)];
-  const assignedRows = listRows(...table.groups).filter(({ name, options }) =>
-    settings.some(({ key }) => findRow(table, key)?.name === name || options.some((path) => path === key)),
+  const assignedRows = listRows(...table.groups).filter(({ name, optionPaths }) =>
+    settings.some(({ key }) => findRow(table, key)?.name === name || optionPaths.some((path) => path === key)),
   );
   const allCaveats = assignedRows.flatMap(({ name, caveats = [] }) => {
     const value = changedValues[name];

@@ -32,7 +32,7 @@ function spellReplicas(setup: ClusterSetup, count: number): SweptSetting | undef
   const table = presetOfSetup(setup)?.database.settings;
   const [key, value] =
     Object.entries(setup.cluster?.settings ?? {}).find(
-      ([name]) => table && findRow(table, name)?.options[0] === "cluster.replicas",
+      ([name]) => table && findRow(table, name)?.optionPaths[0] === "cluster.replicas",
     ) ?? [];
   return key === undefined || Number.isNaN(Number(value)) ? undefined : { key, value: Number(value) + count };
 }

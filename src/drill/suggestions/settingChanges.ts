@@ -42,7 +42,7 @@ function listGroupChanges(group: SettingGroup, values: SettingValues, config: Ru
     (format.choices ?? []).map(format.parse).flatMap((parsed) => ("value" in parsed ? [{ [name]: parsed.value }] : [])),
   );
   // For some clients, every way to search on followers is only approximated.
-  const routesSearches = listRows(group).some(({ options }) => options.includes("cluster.readPolicy"));
+  const routesSearches = listRows(group).some(({ optionPaths }) => optionPaths.includes("cluster.readPolicy"));
   const active = spellValues(group, values);
   return [...(group.listAlternatives?.(values) ?? []), ...choices].flatMap((alternative) => {
     const changed = Object.entries(alternative).filter(
@@ -78,7 +78,9 @@ const SCHEDULED_REPAIRS: ProposedChange = {
 function listOperatorChanges({ database }: Preset, { cluster }: RunConfig): readonly ProposedChange[] {
   if (hasLeader(cluster) || leaderlessConfigOf(cluster).antiEntropy) return [];
   const rows = listRows(...database.settings.groups);
-  return rows.some(({ options }) => options.includes("cluster.leaderless.antiEntropy")) ? [] : [SCHEDULED_REPAIRS];
+  return rows.some(({ optionPaths }) => optionPaths.includes("cluster.leaderless.antiEntropy"))
+    ? []
+    : [SCHEDULED_REPAIRS];
 }
 
 export function listDatabaseChanges(

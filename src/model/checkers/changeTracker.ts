@@ -1,14 +1,14 @@
 /** The changes of one replica since its last observation. Entries are immutable, so they are compared by identity. */
 import { type LogIndex, logIndex } from "../../base/ids.ts";
 import type { Entry } from "../protocol/replication/log.ts";
-import type { CheckedState } from "../protocol/replication/replicaWork.ts";
+import type { RaftStateSummary } from "../protocol/replication/replicaWork.ts";
 import type { LogView, Observation } from "./observation.ts";
 
 export interface ReplicaChange {
   /** The state before the event; undefined for a replica that is new or has restarted. */
-  readonly previous: CheckedState | undefined;
+  readonly previous: RaftStateSummary | undefined;
   /** The first log index with a new entry; one after the log's end if no entry is new. */
-  readonly firstNew: LogIndex;
+  readonly firstNewIndex: LogIndex;
   /** True if entries were removed or replaced by others. */
   readonly removed: boolean;
 }
@@ -18,23 +18,23 @@ export class ChangeTracker {
   private incarnation = -1;
   private snapshotIndex = -1;
   private entries: Entry[] = [];
-  private before: CheckedState | undefined;
+  private previous: RaftStateSummary | undefined;
 
   /** True if the replica's role, term, commit index and last applied entry are as in the last observation. */
-  hasSameRaftState(incarnation: number, observed: CheckedState): boolean {
-    const before = this.before;
+  hasSameRaftState(incarnation: number, observed: RaftStateSummary): boolean {
+    const previous = this.previous;
     return (
-      before !== undefined &&
+      previous !== undefined &&
       incarnation === this.incarnation &&
-      observed.commitIndex === before.commitIndex &&
-      observed.lastApplied === before.lastApplied &&
-      observed.currentTerm === before.currentTerm &&
-      observed.role === before.role
+      observed.commitIndex === previous.commitIndex &&
+      observed.lastApplied === previous.lastApplied &&
+      observed.currentTerm === previous.currentTerm &&
+      observed.role === previous.role
     );
   }
 
   /** True if nothing has changed that a checker looks at. This takes only a few comparisons. */
-  isUnchanged(incarnation: number, observed: CheckedState, { entries, snapshot }: LogView): boolean {
+  isUnchanged(incarnation: number, observed: RaftStateSummary, { entries, snapshot }: LogView): boolean {
     return (
       this.hasSameRaftState(incarnation, observed) &&
       snapshot.lastIncludedIndex === this.snapshotIndex &&
@@ -46,13 +46,13 @@ export class ChangeTracker {
   /** Compares `observed` with the last observation and remembers it. */
   recordAndDiff(observed: Observation): ReplicaChange {
     const { log, incarnation, role, currentTerm, commitIndex, lastApplied } = observed;
-    const previous = incarnation === this.incarnation ? this.before : undefined;
-    const hasPreviousState = this.snapshotIndex >= 0;
-    const lastBefore = this.snapshotIndex + this.entries.length;
-    const wasLogReplaced = hasPreviousState && !this.trimToSnapshot(observed);
+    const previous = incarnation === this.incarnation ? this.previous : undefined;
+    const hasSeenLog = this.snapshotIndex >= 0;
+    const previousLastIndex = this.snapshotIndex + this.entries.length;
+    const wasLogReplaced = hasSeenLog && !this.trimToSnapshot(observed);
     const snapshotIndex = log.snapshot.lastIncludedIndex;
     const prefixLength = incarnation === this.incarnation ? this.scanPrefixBackward(log) : this.scanPrefixForward(log);
-    const firstNew = logIndex(snapshotIndex + prefixLength + 1);
+    const firstNewIndex = logIndex(snapshotIndex + prefixLength + 1);
     this.entries.length = prefixLength;
     for (let index = prefixLength; index < log.entries.length; index += 1) {
       const entry = log.entries[index];
@@ -60,8 +60,8 @@ export class ChangeTracker {
     }
     this.snapshotIndex = snapshotIndex;
     this.incarnation = incarnation;
-    this.before = { role, currentTerm, commitIndex, lastApplied };
-    return { previous, firstNew, removed: wasLogReplaced || (hasPreviousState && firstNew <= lastBefore) };
+    this.previous = { role, currentTerm, commitIndex, lastApplied };
+    return { previous, firstNewIndex, removed: wasLogReplaced || (hasSeenLog && firstNewIndex <= previousLastIndex) };
   }
 
   /** Number of entries at the beginning of a running replica's log that are as before. It changes only at the end. */

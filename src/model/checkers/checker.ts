@@ -37,7 +37,7 @@ export interface Violation {
 export interface Checker {
   readonly name: CheckedVerdict;
   /** The property in plain words. */
-  readonly sentence: string;
+  readonly description: string;
   /** Checks one replica after an event. Returns the violation if this event caused one. */
   observe(observed: Observation, change: ReplicaChange): Violation | undefined;
 }

@@ -8,7 +8,7 @@ interface VersionRead {
   readonly client: ClientId;
   readonly itemId: string;
   readonly version: Version;
-  readonly askedAt: Micros;
+  readonly startedAt: Micros;
   readonly answeredBy: ReplicaId;
 }
 

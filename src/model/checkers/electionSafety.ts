@@ -5,7 +5,7 @@ import type { Observation } from "./observation.ts";
 
 export class ElectionSafety implements Checker {
   readonly name = "ElectionSafety";
-  readonly sentence = "In every term at most one replica is elected leader.";
+  readonly description = "In every term at most one replica is elected leader.";
   private readonly leaderOf = new Map<Term, ReplicaId>();
 
   observe(observed: Observation): Violation | undefined {

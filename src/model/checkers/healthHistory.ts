@@ -137,7 +137,7 @@ export class HealthHistory {
   }
 
   /** True if the replica `id` has handled its messages in time since `since`. */
-  isOnTime(id: ReplicaId, since: Micros): boolean {
+  hasKeptUpSince(id: ReplicaId, since: Micros): boolean {
     return (this.busyUntil[slotOf(id)] ?? ZERO) <= maxTime(since, ZERO);
   }
 
@@ -146,7 +146,7 @@ export class HealthHistory {
    * majority has kept up with its messages since `onTimeSince`.
    */
   isBlockedByOverload(fitSince: Micros, onTimeSince: Micros): boolean {
-    if (this.voters.every((id) => this.isOnTime(id, onTimeSince))) return false;
+    if (this.voters.every((id) => this.hasKeptUpSince(id, onTimeSince))) return false;
     return this.majoritySince(fitSince, onTimeSince) === undefined && this.majoritySince(fitSince) !== undefined;
   }
 
@@ -156,7 +156,7 @@ export class HealthHistory {
    */
   majoritySince(since: Micros, onTimeSince?: Micros): readonly ReplicaId[] | undefined {
     const fit = this.voters.filter((id) => (this.fitSince[slotOf(id)] ?? NEVER) <= since);
-    const eligible = onTimeSince === undefined ? fit : fit.filter((id) => this.isOnTime(id, onTimeSince));
+    const eligible = onTimeSince === undefined ? fit : fit.filter((id) => this.hasKeptUpSince(id, onTimeSince));
     return this.dropUntilConnected(eligible, { since, stepsLeft: MAX_SEARCH_BRANCHES });
   }
 

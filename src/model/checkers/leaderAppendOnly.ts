@@ -6,9 +6,9 @@ import type { Observation } from "./observation.ts";
 
 export class LeaderAppendOnly implements Checker {
   readonly name = "LeaderAppendOnly";
-  readonly sentence = "A leader only ever appends to its log.";
+  readonly description = "A leader only ever appends to its log.";
 
-  observe(observed: Observation, { previous, removed, firstNew }: ReplicaChange): Violation | undefined {
+  observe(observed: Observation, { previous, removed, firstNewIndex }: ReplicaChange): Violation | undefined {
     const { role, currentTerm: term, replicaId, at } = observed;
     const wasLeader = previous?.role === "leader" && previous.currentTerm === term;
     if (!removed || role !== "leader" || !wasLeader) return undefined;
@@ -17,8 +17,8 @@ export class LeaderAppendOnly implements Checker {
       at,
       replicas: [replicaId],
       term,
-      index: firstNew,
-      description: `${nameOf(replicaId)} changed entry ${firstNew} of its own log while it was leader in term ${term}.`,
+      index: firstNewIndex,
+      description: `${nameOf(replicaId)} changed entry ${firstNewIndex} of its own log while it was leader in term ${term}.`,
     };
   }
 }

@@ -22,7 +22,7 @@ interface Leader {
 
 export class LeaderCompleteness implements Checker {
   readonly name = "LeaderCompleteness";
-  readonly sentence = "A committed entry is in the log of every later leader.";
+  readonly description = "A committed entry is in the log of every later leader.";
   private readonly committed = new Map<number, Committed>();
   private readonly leaders = new Map<ReplicaId, Leader>();
   private highest = 0;

@@ -69,7 +69,7 @@ export class LeaderStability {
     if (leadership.since > since || leadership.term < this.exemptTerm) return undefined;
     const reachableReplicas = this.health.healthyPeersOf(id, since);
     if (!this.health.isMajority(reachableReplicas)) return undefined;
-    const onTime = reachableReplicas.filter((replica) => this.health.isOnTime(replica, since));
+    const onTime = reachableReplicas.filter((replica) => this.health.hasKeptUpSince(replica, since));
     const exemption = !this.health.isMajority(onTime) || onTime[0] !== id ? OVERLOAD_EXEMPTION : "";
     const peerNames = reachableReplicas.slice(1).map(nameOf).join(", ");
     const healthText = peerNames === "" ? "healthy and the only voter" : `healthy and connected to ${peerNames}`;

@@ -21,7 +21,7 @@ import { describeVersion } from "./describeVersion.ts";
 export interface LinearizabilityViolation {
   readonly name: "Linearizability";
   /** When the request began. The violation counts if linearizability was guaranteed at that time. */
-  readonly askedAt: Micros;
+  readonly startedAt: Micros;
   /**
    * The write that contradicts the answer, if known. The violation counts only if that write was guaranteed to be
    * durable.
@@ -211,7 +211,7 @@ function createReadViolation(
   const reasonText =
     replacedBy === undefined ? "which nobody had written" : `although ${writer} had already taken effect`;
   const message = `${nameOf(client)} ${resultText}, ${reasonText}.`;
-  return { name: "Linearizability", askedAt: startedAt, missedWrite: replacedBy, message };
+  return { name: "Linearizability", startedAt, missedWrite: replacedBy, message };
 }
 
 function createWriteViolation(
@@ -221,5 +221,5 @@ function createWriteViolation(
 ): LinearizabilityViolation {
   const write = `${describeVersion(version)}, which ${nameOf(client)} wrote`;
   const message = `Reads returned ${quoteIfAmbiguous(id)} as of ${write}, before that write could have taken effect.`;
-  return { name: "Linearizability", askedAt: startedAt, missedWrite: replacedBy, message };
+  return { name: "Linearizability", startedAt, missedWrite: replacedBy, message };
 }

@@ -39,7 +39,7 @@ interface Leadership {
   /** True while the leader has committed everything in its log. */
   isSettled: boolean;
   /** The health history's change counter when `isConnected` was computed. */
-  changesSeen: number;
+  lastChangeCount: number;
   isConnected: boolean;
 }
 
@@ -127,7 +127,7 @@ export class Liveness {
       pending: [],
       hasCommitted: false,
       isSettled: false,
-      changesSeen: -1,
+      lastChangeCount: -1,
       isConnected: false,
     };
     this.leaderships[id] = leadership;
@@ -147,8 +147,8 @@ export class Liveness {
   private noteLeading(at: Micros, leadership: Leadership): void {
     if (!leadership.hasCommitted) return;
     const { changes } = this.health;
-    if (leadership.changesSeen !== changes) {
-      leadership.changesSeen = changes;
+    if (leadership.lastChangeCount !== changes) {
+      leadership.lastChangeCount = changes;
       leadership.isConnected = this.health.reachesMajority(leadership.id, at);
     }
     if (leadership.isConnected) this.lastLedAt = at;

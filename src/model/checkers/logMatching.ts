@@ -36,14 +36,14 @@ function sameContent(a: Entry, b: Entry): boolean {
 
 export class LogMatching implements Checker {
   readonly name = "LogMatching";
-  readonly sentence = "Two logs that share an entry are the same up to that entry.";
+  readonly description = "Two logs that share an entry are the same up to that entry.";
   private readonly entriesByIndex = new Map<number, SeenEntry>();
   private forgottenCount = 0;
 
-  observe(observed: Observation, { firstNew }: ReplicaChange): Violation | undefined {
+  observe(observed: Observation, { firstNewIndex }: ReplicaChange): Violation | undefined {
     const { log } = observed;
     let violation: Violation | undefined;
-    for (let index: number = firstNew; index <= lastIndexOf(log); index += 1) {
+    for (let index: number = firstNewIndex; index <= lastIndexOf(log); index += 1) {
       const entry = observedEntryAt(log, index);
       const termBefore = observedTermAt(log, index - 1);
       if (entry !== undefined && termBefore !== undefined) violation ??= this.compare(observed, entry, termBefore);

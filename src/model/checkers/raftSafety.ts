@@ -1,6 +1,6 @@
 /** Checks the five safety properties of Raft (figure 3) during a run. */
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
-import type { CheckedState } from "../protocol/replication/replicaWork.ts";
+import type { RaftStateSummary } from "../protocol/replication/replicaWork.ts";
 import { ChangeTracker } from "./changeTracker.ts";
 import type { CheckedVerdict, Checker, Violation } from "./checker.ts";
 import { ElectionSafety } from "./electionSafety.ts";
@@ -31,12 +31,12 @@ export class SafetyChecks {
   }
 
   /** True if the replica's role, term, commit index and last applied entry are as in its last observation. */
-  hasSameRaftState(id: ReplicaId, incarnation: number, observed: CheckedState): boolean {
+  hasSameRaftState(id: ReplicaId, incarnation: number, observed: RaftStateSummary): boolean {
     return this.trackers[slotOf(id)]?.hasSameRaftState(incarnation, observed) === true;
   }
 
   /** True if {@link observe} would find nothing new. This takes only a few comparisons, and no observation. */
-  isUnchanged(id: ReplicaId, incarnation: number, observed: CheckedState, log: LogView): boolean {
+  isUnchanged(id: ReplicaId, incarnation: number, observed: RaftStateSummary, log: LogView): boolean {
     return this.trackers[slotOf(id)]?.isUnchanged(incarnation, observed, log) === true;
   }
 

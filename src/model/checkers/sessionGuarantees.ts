@@ -14,7 +14,7 @@ import { quoteIfAmbiguous } from "../protocol/shards/shards.ts";
 export interface SessionViolation {
   readonly name: Extract<VerdictName, "ReadYourWrites" | "MonotonicReads" | "FreshReads">;
   /** When the read began. The violation counts if the guarantee applied at that time. */
-  readonly askedAt: Micros;
+  readonly startedAt: Micros;
   /**
    * The oldest version that the read could validly return. The violation counts only if that version was guaranteed to
    * be durable.
@@ -36,30 +36,30 @@ function newerVersion(a: Version | undefined, b: Version): Version {
   return a === undefined || compareVersions(b, a) > 0 ? b : a;
 }
 
-export function sessionKey(client: ClientId, id: string): string {
-  return `${client} ${id}`;
+export function sessionKey(client: ClientId, itemId: string): string {
+  return `${client} ${itemId}`;
 }
 
 export class SessionChecker {
-  private readonly newest = new Map<string, Version>();
+  private readonly newestByItem = new Map<string, Version>();
   private readonly writtenVersions = new Map<string, Version>();
   private readonly readVersions = new Map<string, Version>();
   /** Bounded by the clients' `maxInFlight`. */
   private readonly openReads = new Map<RequestId, OpenRead>();
 
-  acknowledged(client: ClientId, id: string, version: Version): void {
-    this.newest.set(id, newerVersion(this.newest.get(id), version));
-    const key = sessionKey(client, id);
+  recordWrite(client: ClientId, itemId: string, version: Version): void {
+    this.newestByItem.set(itemId, newerVersion(this.newestByItem.get(itemId), version));
+    const key = sessionKey(client, itemId);
     this.writtenVersions.set(key, newerVersion(this.writtenVersions.get(key), version));
   }
 
-  /** Records that a client has started to read the item `id`. */
-  beginRead(at: Micros, client: ClientId, requestId: RequestId, id: string): void {
-    const key = sessionKey(client, id);
+  /** Records that a client has started to read the item `itemId`. */
+  beginRead(at: Micros, client: ClientId, requestId: RequestId, itemId: string): void {
+    const key = sessionKey(client, itemId);
     this.openReads.set(requestId, {
       at,
-      id,
-      acknowledged: this.newest.get(id),
+      id: itemId,
+      acknowledged: this.newestByItem.get(itemId),
       own: this.writtenVersions.get(key),
       seen: this.readVersions.get(key),
     });
@@ -85,7 +85,7 @@ export class SessionChecker {
     if (openRead === undefined) return [];
     // An item is missing if it was deleted or its write has not arrived yet. Only the applied state tells which.
     const returnedVersion = version ?? applied;
-    const { at: askedAt, id } = openRead;
+    const { at: startedAt, id } = openRead;
     const violations: SessionViolation[] = [];
     const checkGuarantee = (
       name: SessionViolation["name"],
@@ -95,7 +95,7 @@ export class SessionChecker {
       if (requiredVersion === undefined || compareVersions(returnedVersion, requiredVersion) >= 0) return;
       violations.push({
         name,
-        askedAt,
+        startedAt,
         missedVersion: requiredVersion,
         message: `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of entry ${returnedVersion.logIndex}, ${description} ${requiredVersion.logIndex}.`,
       });

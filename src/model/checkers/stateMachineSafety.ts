@@ -17,13 +17,13 @@ interface Applied {
 
 export class StateMachineSafety implements Checker {
   readonly name = "StateMachineSafety";
-  readonly sentence = "At every index all replicas apply the same entry.";
+  readonly description = "At every index all replicas apply the same entry.";
   private readonly applied = new Map<number, Applied>();
 
-  observe(observed: Observation, { previous, firstNew }: ReplicaChange): Violation | undefined {
+  observe(observed: Observation, { previous, firstNewIndex }: ReplicaChange): Violation | undefined {
     const { lastApplied, log, replicaId } = observed;
     // The entries applied in this event: those after the last applied one, and all that were replaced before it.
-    const appliedBefore = previous === undefined ? 0 : Math.min(previous.lastApplied, firstNew - 1);
+    const appliedBefore = previous === undefined ? 0 : Math.min(previous.lastApplied, firstNewIndex - 1);
     const first = Math.max(appliedBefore + 1, log.snapshot.lastIncludedIndex, 1);
     if (first > lastApplied) return undefined;
     let violation: Violation | undefined;

@@ -26,7 +26,7 @@ export function scheduleHedge({ state, at, config }: ClientStepContext, request:
 
 /** Sends an overdue read to another replica. */
 export function hedgeRead(context: ClientStepContext, operation: ClientOperation): void {
-  operation.overdueAt = NEVER;
+  operation.hedgeAt = NEVER;
   if (!canAnyReplicaAnswer(context.config.cluster)) return;
   if (context.config.workload.readFailover === undefined) hedgeOnce(context, operation);
   else hedgeToNextReplica(context, operation);
@@ -48,10 +48,10 @@ function hedgeToNextReplica(context: ClientStepContext, operation: ClientOperati
   if (operation.isAwaitingReply && spendBudget(context, operation.unansweredBy !== undefined)) {
     operation.unansweredBy = [...(operation.unansweredBy ?? []), operation.target];
     resend(context, operation, nextTarget);
-    operation.overdueAt = addTime(context.at, askAgainAfter);
+    operation.hedgeAt = addTime(context.at, askAgainAfter);
   } else {
     // Try again when the read is twice as old: later reads refill the budget.
-    operation.overdueAt = addTime(context.at, timeBetween(operation.askedAt, context.at));
+    operation.hedgeAt = addTime(context.at, timeBetween(operation.startedAt, context.at));
   }
 }
 

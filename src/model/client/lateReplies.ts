@@ -9,8 +9,8 @@ const MAX_ENDED_EARLY = 1_024;
 
 /** Keeps the deadline of an operation that ends now, if the client or the network may have sent it more than once. */
 export function rememberDeadline({ endedEarly }: ClientState, operation: ClientOperation, at: Micros): void {
-  const { requestId, deadline, askedAt, sentAt, mayBeWritten } = operation;
-  if (deadline <= at || (sentAt === askedAt && !mayBeWritten)) return;
+  const { requestId, deadline, startedAt, sentAt, mayBeWritten } = operation;
+  if (deadline <= at || (sentAt === startedAt && !mayBeWritten)) return;
   endedEarly.push({ requestId, deadline });
   while (endedEarly.length > MAX_ENDED_EARLY || (endedEarly[0]?.deadline ?? deadline) < at) endedEarly.shift();
 }

@@ -49,9 +49,7 @@ function chooseTarget({ search, believedLeader }: ClientState): ReplicaId {
 
 function sendNow(context: ClientStepContext, operation: ClientOperation, target: ReplicaId): void {
   sendTo(context, operation, target);
-  operation.overdueAt = isSticky(context)
-    ? NEVER
-    : addTime(context.at, context.config.workload.findLeaderAfter ?? NEVER);
+  operation.hedgeAt = isSticky(context) ? NEVER : addTime(context.at, context.config.workload.findLeaderAfter ?? NEVER);
 }
 
 /** Every request starts with a message. Between two attempts to reconnect, it fails on the closed connection. */
@@ -72,13 +70,13 @@ export function sendToBelievedLeader(context: ClientStepContext, operation: Clie
 function sendToLeader(context: ClientStepContext, operation: ClientOperation, leader: ReplicaId): void {
   const reconnectAt = findReconnectTime(context);
   if (reconnectAt === undefined) sendNow(context, operation, leader);
-  else Object.assign(operation, { isAwaitingReply: false, retryAt: reconnectAt, overdueAt: NEVER });
+  else Object.assign(operation, { isAwaitingReply: false, retryAt: reconnectAt, hedgeAt: NEVER });
 }
 
 function waitForLeader({ state, at }: ClientStepContext, operation: ClientOperation): void {
   operation.isAwaitingReply = false;
   operation.retryAt = NEVER;
-  operation.overdueAt = state.search?.repeatAt ?? at;
+  operation.hedgeAt = state.search?.repeatAt ?? at;
 }
 
 /**
@@ -132,7 +130,7 @@ function probeSilentLeader(context: ClientStepContext, { target, sentAt }: Clien
 export function handleOverdueRequest(context: ClientStepContext, operation: ClientOperation): void {
   const { state } = context;
   if (operation.isAwaitingReply && operation.target !== state.believedLeader) {
-    operation.overdueAt = NEVER;
+    operation.hedgeAt = NEVER;
     return;
   }
   if (
@@ -140,12 +138,12 @@ export function handleOverdueRequest(context: ClientStepContext, operation: Clie
     state.search?.triedReplica === operation.target &&
     context.at < state.search.noProbeUntil
   ) {
-    operation.overdueAt = state.search.noProbeUntil;
+    operation.hedgeAt = state.search.noProbeUntil;
     return;
   }
   if (operation.isAwaitingReply) probeSilentLeader(context, operation);
   else search(context, state.search?.triedReplica ?? operation.target, true);
-  operation.overdueAt = state.search?.repeatAt ?? NEVER;
+  operation.hedgeAt = state.search?.repeatAt ?? NEVER;
 }
 
 /** The leader as far as the client knows; undefined after a refusal, until a probe is answered. */
@@ -164,7 +162,7 @@ export function followRedirect(
   const leader = leaderHint ?? getKnownLeader(state);
   skipFailedAttempts(context);
   const isTried = state.search?.refused === true && state.search.triedReplica === leader;
-  if (leader !== undefined && leader !== responder && !isTried && operation.redirects % REDIRECT_LIMIT !== 0) {
+  if (leader !== undefined && leader !== responder && !isTried && operation.redirectCount % REDIRECT_LIMIT !== 0) {
     state.believedLeader = leader;
     sendToLeader(context, operation, leader);
     return;

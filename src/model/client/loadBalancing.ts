@@ -1,6 +1,6 @@
 /** Chooses the replica that gets a request first. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import { onlyLeaderAnswers, rotatesAllRequests } from "../protocol/config/effectiveConfig.ts";
 import { findQuorumRegion } from "../protocol/replication/quorumRules.ts";
 import { knownVoters, nextReplica, pickResponsiveReplica } from "./replicaBackoff.ts";
@@ -27,8 +27,8 @@ function rotate(context: ClientStepContext): ReplicaId {
 /** Each request has a random stream of its own, so a client's state needs none. */
 function pickAtRandom({ state, at, config }: ClientStepContext): ReplicaId {
   const voters = knownVoters(state.backoffs);
-  const rng = rngStream(config.seed, Stream.routing, state.id, state.nextRequest);
-  return pickResponsiveReplica(state.backoffs, voters[nextBelow(rng, voters.length)] ?? state.homeReplica, at);
+  const rng = rngStream(config.seed, StreamKind.routing, state.id, state.nextRequest);
+  return pickResponsiveReplica(state.backoffs, voters[randomIntBelow(rng, voters.length)] ?? state.homeReplica, at);
 }
 
 export function chooseFirstTarget(context: ClientStepContext, request: ClientRequest): ReplicaId {

@@ -20,19 +20,19 @@ export function earnRetryTokens({ state, config }: ClientStepContext): void {
 /** Schedules another attempt at a read that has timed out. Returns false if the limit or the budget forbids one. */
 export function scheduleRetry(
   { state, at, config }: ClientStepContext,
-  { requestId, askedAt }: ClientOperation,
+  { requestId, startedAt }: ClientOperation,
   request: Extract<ClientRequest, { kind: "read" }>,
 ): boolean {
   const { retries = 0, retryBackoff = ZERO, retryBudget } = config.workload;
-  const { question, timeouts = 0, firstAttempt = { requestId, at: askedAt } } = request;
+  const { question, timeoutCount = 0, firstAttempt = { requestId, at: startedAt } } = request;
   state.spentMillitokens = Math.min(BUDGET_MILLITOKENS, state.spentMillitokens + MILLITOKENS_PER_TOKEN);
   const isThrottled = retryBudget !== undefined && state.spentMillitokens >= BUDGET_MILLITOKENS / 2;
-  if (timeouts >= retries || isThrottled || state.pendingRetries.length >= MAX_PENDING_RETRIES) return false;
-  const dueAt = addTime(at, micros(retryBackoff * (1 << timeouts)));
+  if (timeoutCount >= retries || isThrottled || state.pendingRetries.length >= MAX_PENDING_RETRIES) return false;
+  const dueAt = addTime(at, micros(retryBackoff * (1 << timeoutCount)));
   const position = state.pendingRetries.findLastIndex((retry) => retry.at <= dueAt) + 1;
   state.pendingRetries.splice(position, 0, {
     at: dueAt,
-    request: { kind: "read", question, timeouts: timeouts + 1, firstAttempt },
+    request: { kind: "read", question, timeoutCount: timeoutCount + 1, firstAttempt },
   });
   return true;
 }

@@ -9,7 +9,7 @@ export interface ReplicaBackoff {
   /** When the backoff ends, or when the replica last replied. */
   until: Micros;
   /** Timeouts since the replica's last reply. */
-  silences: number;
+  silenceCount: number;
   /** Whether the replica is a voter in the latest membership that the client knows. */
   isVoter: boolean;
   /** Whether the latest reply has said that the controller declared the replica down. */
@@ -25,12 +25,12 @@ const MAX_BACKOFF_DOUBLINGS = 4;
 
 /** The memory of a new client, with one element for each replica. */
 export function createBackoffTable(replicaCount: number): ReplicaBackoff[] {
-  return Array.from({ length: replicaCount }, () => ({ until: ZERO, silences: 0, isVoter: true, isDown: false }));
+  return Array.from({ length: replicaCount }, () => ({ until: ZERO, silenceCount: 0, isVoter: true, isDown: false }));
 }
 
 /** Extends the table for a replica that the client hears of for the first time. */
 export function ensureKnownReplica(backoffs: ReplicaBackoff[], id: ReplicaId): void {
-  while (backoffs.length < id) backoffs.push({ until: ZERO, silences: 0, isVoter: false, isDown: false });
+  while (backoffs.length < id) backoffs.push({ until: ZERO, silenceCount: 0, isVoter: false, isDown: false });
 }
 
 export function recordVoters(backoffs: ReplicaBackoff[], voters: readonly ReplicaId[]): void {
@@ -68,8 +68,8 @@ export function recordTimeout(
   }
   // The replica has answered since `askedAt`, or this silence is already recorded.
   if (askedAt < replica.until) return;
-  replica.until = addTime(at, micros(INITIAL_BACKOFF * (1 << Math.min(replica.silences, MAX_BACKOFF_DOUBLINGS))));
-  replica.silences += 1;
+  replica.until = addTime(at, micros(INITIAL_BACKOFF * (1 << Math.min(replica.silenceCount, MAX_BACKOFF_DOUBLINGS))));
+  replica.silenceCount += 1;
 }
 
 /** Records that the machine of the replica `id` refuses requests at time `at`, as its process has ended. */
@@ -80,7 +80,7 @@ export function recordRefusal(backoffs: readonly ReplicaBackoff[], id: ReplicaId
 export function recordAnswer(backoffs: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): void {
   const replica = assertDefined(backoffs[slotOf(id)], "a replica that answered");
   replica.until = at;
-  replica.silences = 0;
+  replica.silenceCount = 0;
 }
 
 /** The voter with the next number; after the last comes the first. */

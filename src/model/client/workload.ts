@@ -5,7 +5,7 @@
 import { assertDefined } from "../../base/assert.ts";
 import { ln } from "../../base/deterministicMath.ts";
 import { type ClientId, clientId } from "../../base/ids.ts";
-import { nextBelow, nextFraction, type RngState, rngStream, Stream } from "../../base/rng.ts";
+import { nextFraction, type RngState, randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import { type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
 import type { WorkloadConfig } from "../protocol/config/config.ts";
 import type { Embedding, ItemPayload } from "../protocol/item.ts";
@@ -91,13 +91,14 @@ export function createWorkload(seed: number, config: WorkloadConfig, contents: r
   // Caches know a data set's catalogue by its identity, so a single one is not copied.
   const catalogue = contents.map(({ items }) => items).reduce((merged, items) => merged.concat(items));
   const series = (kind: Kind, perSecond: number): Series => {
-    const gaps = config.arrivals === "poisson" ? rngStream(seed, Stream.workload, KINDS.indexOf(kind) + 1) : undefined;
+    const gaps =
+      config.arrivals === "poisson" ? rngStream(seed, StreamKind.workload, KINDS.indexOf(kind) + 1) : undefined;
     const newSeries: Series = { kind, perSecond, since: ZERO, count: 0, totalCount: 0, dueAt: NEVER, gaps };
     restartSeries(newSeries, perSecond, ZERO);
     return newSeries;
   };
   return {
-    rng: rngStream(seed, Stream.workload),
+    rng: rngStream(seed, StreamKind.workload),
     catalogue,
     series: [
       series("write", config.writesPerSecond),
@@ -241,7 +242,7 @@ function nextReembedWrite(workload: Workload, series: Series): Pick<ScheduledReq
 
 /** Removes a random element from `positions` and returns it. The last element takes its place. */
 function takeRandom(workload: Workload, positions: number[]): number {
-  const slot = nextBelow(workload.rng, positions.length);
+  const slot = randomIntBelow(workload.rng, positions.length);
   const position = assertDefined(positions[slot], "a position to take");
   const last = assertDefined(positions.pop(), "a last position");
   if (slot < positions.length) positions[slot] = last;
@@ -261,7 +262,7 @@ function createPut(workload: Workload, position: number): ClientRequest {
 function generateWrite(workload: Workload, writeNumber: number): ClientRequest {
   const { rng, pools, draftOf } = workload;
   const { present: presentItems, absent } = assertDefined(pools[writeNumber % pools.length], "a pool");
-  const choice = nextBelow(rng, 100);
+  const choice = randomIntBelow(rng, 100);
   const isInsert = choice >= UPDATE_PERCENT && choice % 2 === 0;
   if ((isInsert && absent.length > 0) || presentItems.length === 0) {
     const position = takeRandom(workload, absent);
@@ -273,14 +274,14 @@ function generateWrite(workload: Workload, writeNumber: number): ClientRequest {
     absent.push(position);
     return { kind: "write", operation: { kind: "delete", id: itemAt(workload, position).id } };
   }
-  const position = assertDefined(presentItems[nextBelow(rng, presentItems.length)], "an item to update");
+  const position = assertDefined(presentItems[randomIntBelow(rng, presentItems.length)], "an item to update");
   draftOf[position] = (draftOf[position] ?? 0) + 1;
   return createPut(workload, position);
 }
 
 function generateRequest(workload: Workload, { kind, totalCount }: Series, k: number): ClientRequest {
   if (kind === "write") return generateWrite(workload, totalCount);
-  const position = nextBelow(workload.rng, workload.catalogue.length);
+  const position = randomIntBelow(workload.rng, workload.catalogue.length);
   const item = itemAt(workload, position);
   if (kind === "read") return { kind: "read", question: { kind: "get", id: item.id } };
   const draft = assertDefined(item.drafts[0], "a draft");

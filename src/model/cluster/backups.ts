@@ -5,18 +5,18 @@ import type { RestoreCommand } from "../protocol/backups/backups.ts";
 import { compareVersions } from "../protocol/item.ts";
 import { type Entry, REMEMBERED_REQUESTS, type Snapshot } from "../protocol/replication/log.ts";
 import { applyEntry, createItemStore, itemsBefore } from "../replica/itemStore.ts";
-import { type Log, logEnd, termAt, versionOf } from "../replica/log.ts";
+import { type Log, lastLogVersion, termAt, versionOf } from "../replica/log.ts";
 import { checkAddress, type Problem, problem } from "./valueChecks.ts";
-import { type Backup, liveLeader, type Member, type RestoreSource, type World } from "./world.ts";
+import { type Backup, liveLeader, type ReplicaRecord, type RestoreSource, type World } from "./world.ts";
 
-function committedLogOf({ disk: { snapshot, entries }, status }: Member): Log {
+function committedLogOf({ disk: { snapshot, entries }, status }: ReplicaRecord): Log {
   return { snapshot, entries: entries.filter(({ index }) => index <= status.commitIndex) };
 }
 
 function foldLog(log: Log): Snapshot {
   const store = createItemStore(log.snapshot);
   for (const entry of log.entries) applyEntry(store, entry);
-  const { term, logIndex } = logEnd(log);
+  const { term, logIndex } = lastLogVersion(log);
   // A replica that is restored alone may lead again, and must then recognise retried writes.
   const loggedRequests = log.entries
     .filter(({ requestId }) => requestId !== 0)
@@ -26,12 +26,12 @@ function foldLog(log: Log): Snapshot {
 }
 
 /** A backup holds no membership, so it fits only the original replicas. */
-function validateMembers({ group, members, config }: World): Problem {
+function validateMembers({ group, replicas, config }: World): Problem {
   if (group === undefined) return undefined;
   const hasChanged =
     group.committed !== undefined ||
-    members.length !== config.cluster.replicaCount ||
-    members.some(({ disk }) => disk.entries.some(({ operation }) => operation.kind === "members"));
+    replicas.length !== config.cluster.replicaCount ||
+    replicas.some(({ disk }) => disk.entries.some(({ operation }) => operation.kind === "members"));
   if (hasChanged) return problem("members", "Backups and restores are not simulated after a membership change.");
   return group.requests.length > 0
     ? problem("members", "Wait until the membership change or rolling restart has ended.")
@@ -41,9 +41,9 @@ function validateMembers({ group, members, config }: World): Problem {
 /** A leader may lack acknowledged writes before its first commit, and after it has been replaced. */
 export function validateBackup(state: World): Problem {
   const leader = liveLeader(state);
-  const isCurrent = ({ disk, status }: Member): boolean =>
+  const isCurrent = ({ disk, status }: ReplicaRecord): boolean =>
     state.counters.writesAcknowledged === 0 ||
-    state.members.every((member) => logEnd(member.disk).term <= (termAt(disk, status.commitIndex) ?? 0));
+    state.replicas.every((replica) => lastLogVersion(replica.disk).term <= (termAt(disk, status.commitIndex) ?? 0));
   const hasSource = leader !== undefined && isCurrent(leader);
   return (
     validateMembers(state) ??
@@ -53,7 +53,7 @@ export function validateBackup(state: World): Problem {
 
 export function takeBackup(state: World, keepCount: number): void {
   const snapshot = foldLog(committedLogOf(assertDefined(liveLeader(state), "a leader to back up")));
-  state.backups ??= { retained: [], takenCount: 0, restores: 0 };
+  state.backups ??= { retained: [], takenCount: 0, restoreCount: 0 };
   state.backups.retained = [...state.backups.retained, { at: state.now, snapshot }].slice(-keepCount);
   state.backups.takenCount += 1;
 }
@@ -63,10 +63,10 @@ export function findBackup({ backups }: World, to: Micros = NEVER): Backup | und
 }
 
 /** The most advanced committed log on any disk, whether its replica is running or not. */
-export function findCommittedLog({ members }: World): Log {
-  return members
+export function findCommittedLog({ replicas }: World): Log {
+  return replicas
     .map(committedLogOf)
-    .reduce((newest, log) => (compareVersions(logEnd(log), logEnd(newest)) > 0 ? log : newest));
+    .reduce((newest, log) => (compareVersions(lastLogVersion(log), lastLogVersion(newest)) > 0 ? log : newest));
 }
 
 /** The entries of `log` that follow the backup; undefined if the log does not reach back to the backup. */

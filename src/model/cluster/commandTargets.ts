@@ -4,7 +4,7 @@
  */
 import { assert, assertDefined } from "../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
-import { nextBelow } from "../../base/rng.ts";
+import { randomIntBelow } from "../../base/rng.ts";
 import {
   type Command,
   type CommandProblem,
@@ -117,11 +117,12 @@ function selectReplica(
       return liveLeader(state)?.id;
     case "random": {
       if (action === undefined) return undefined;
-      const validTargets = state.members.filter(
+      const validTargets = state.replicas.filter(
         ({ id }) => validateCommand(state, { ...action, replicaId: id }) === undefined,
       );
       if (validTargets.length === 0) return undefined;
-      return assertDefined(validTargets[nextBelow(state.selectors.rng, validTargets.length)], "a replica to draw").id;
+      return assertDefined(validTargets[randomIntBelow(state.selectors.rng, validTargets.length)], "a replica to draw")
+        .id;
     }
     case "same":
       return state.selectors.targetByLabel.get(label);

@@ -7,26 +7,29 @@ import { lastLogIndex } from "../replica/log.ts";
 import { type ControllerState, holdsLease, mayAppointUncleanly } from "./controller.ts";
 import { remainingReplicas } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";
-import type { Member } from "./world.ts";
+import type { ReplicaRecord } from "./world.ts";
 
-export function hasData({ disk }: Member): boolean {
+export function hasData({ disk }: ReplicaRecord): boolean {
   return disk.snapshot.lastIncludedIndex !== BLANK_SNAPSHOT_INDEX;
 }
 
 /** True for a member of the in-sync set, unless its disk was replaced and the controller has yet to hear of that. */
-export function isReallyInSync({ assignment, contacts }: ControllerState, member: Member): boolean {
-  const { restoredAt } = member.disk;
-  const isDiskKnown = restoredAt === undefined || restoredAt === contacts.get(member.id)?.ping?.restoredAt;
-  return assignment.inSync.includes(member.id) && hasData(member) && isDiskKnown;
+export function isReallyInSync({ assignment, contacts }: ControllerState, replica: ReplicaRecord): boolean {
+  const { restoredAt } = replica.disk;
+  const isDiskKnown = restoredAt === undefined || restoredAt === contacts.get(replica.id)?.ping?.restoredAt;
+  return assignment.inSync.includes(replica.id) && hasData(replica) && isDiskKnown;
 }
 
 /** The rules are often told only who stores writes, so a member beside a replica that rejects them counts as given. */
-function readMajority(members: readonly Member[], majority: ControllerFacts["majority"]): ControllerFacts["majority"] {
+function readMajority(
+  replicas: readonly ReplicaRecord[],
+  majority: ControllerFacts["majority"],
+): ControllerFacts["majority"] {
   if (majority === undefined) return undefined;
-  const rejectingMembers = members.filter(
+  const rejectingReplicas = replicas.filter(
     ({ alive, conditions }) => alive && !conditions.paused && conditions.refusesWrites,
   );
-  const voterReplicas = majority.electorate.filter((id) => !rejectingMembers.some((member) => member.id === id));
+  const voterReplicas = majority.electorate.filter((id) => !rejectingReplicas.some((replica) => replica.id === id));
   return {
     electorate: voterReplicas,
     needed: Math.max(0, majority.needed - (majority.electorate.length - voterReplicas.length)),
@@ -38,18 +41,18 @@ export function readControllerFacts(cluster: ClusterView): ControllerFacts | und
   const { controller, network, config } = cluster;
   if (controller === undefined) return undefined;
   const { placement } = controller;
-  const members = remainingReplicas(cluster);
-  const isConnected = ({ id }: Member): boolean =>
+  const replicas = remainingReplicas(cluster);
+  const isConnected = ({ id }: ReplicaRecord): boolean =>
     controller.status === "up" && !isDisconnected(network, id, CONTROLLER) && !isDisconnected(network, CONTROLLER, id);
-  const isEligible = (member: Member): boolean =>
-    isReallyInSync(controller, member) ||
-    (hasData(member) && mayAppointUncleanly(controller, config.cluster, member.id, lastLogIndex(member.disk)));
+  const isEligible = (replica: ReplicaRecord): boolean =>
+    isReallyInSync(controller, replica) ||
+    (hasData(replica) && mayAppointUncleanly(controller, config.cluster, replica.id, lastLogIndex(replica.disk)));
   return {
     assignment: controller.assignment,
-    connected: members.filter(isConnected).map(({ id }) => id),
-    eligible: members.filter(isEligible).map(({ id }) => id),
+    connected: replicas.filter(isConnected).map(({ id }) => id),
+    eligible: replicas.filter(isEligible).map(({ id }) => id),
     ...(placement && {
-      majority: readMajority(members, placement.majority),
+      majority: readMajority(replicas, placement.majority),
       connectedAfterElection: placement.connectedAfterElection,
     }),
   };
@@ -61,9 +64,9 @@ export function lacksController(cluster: ClusterView, id: ReplicaId): boolean {
 }
 
 /** True if the replica's process has ended, and its closed connection is enough for the controller to declare it down. */
-export function isDisconnectNoticed({ controller, config, members }: ClusterView, id: ReplicaId): boolean {
+export function isDisconnectNoticed({ controller, config, replicas }: ClusterView, id: ReplicaId): boolean {
   const options = config.cluster.controller;
   if (controller === undefined || options?.detectsDisconnect !== true || holdsLease(controller, options, id))
     return false;
-  return members.some((member) => member.id === id && !member.alive && member.refusesConnections);
+  return replicas.some((replica) => replica.id === id && !replica.alive && replica.refusesConnections);
 }

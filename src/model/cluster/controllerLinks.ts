@@ -83,12 +83,12 @@ export function reachesController(
 
 /** The leading member finds the connections of killed replicas closed. A new one may also restart every silence timer. */
 function resumeWork(state: ClusterState, isElected: boolean): void {
-  const { now, members, config } = state;
+  const { now, replicas, config } = state;
   const controller = assertDefined(state.controller, "a controller");
   if (isElected) controller.electedAt = now;
   if (isElected && !config.cluster.controller?.keepsTimers) controller.timersSince = now;
   if (config.cluster.controller?.detectsDisconnect !== true) return;
-  for (const { id, alive, refusesConnections } of members)
+  for (const { id, alive, refusesConnections } of replicas)
     if (!alive && refusesConnections)
       sendMessage(state, id, CONTROLLER, { kind: "connectionClosed", closedAt: now }, now);
 }
@@ -101,7 +101,7 @@ function followController(
 ): void {
   const controller = assertDefined(state.controller, "a controller");
   const { network } = state;
-  const ids = state.members.map(({ id }) => id);
+  const ids = state.replicas.map(({ id }) => id);
   const { successor } = view.election ?? {};
   // Like a command, the event is reported before it takes effect, so that observers can settle the time up to now.
   if (event !== undefined) reportWorldEvent(state, state.now, event);
@@ -129,13 +129,13 @@ export function followGroup(state: ClusterState, machines: Machines, review: Gro
 
 /** Reviews the group of an unsharded cluster. The replicas in `lifecycleRequests` count as started or stopped. */
 export function reviewOwnGroup(state: ClusterState, lifecycleRequests: readonly LifecycleRequest[] = []): void {
-  const { controllerGroup: group, config, now, network, members } = state;
+  const { controllerGroup: group, config, now, network, replicas } = state;
   if (group === undefined) return;
   const statusOf = (id: ReplicaId): ControllerStatus => {
-    const member = members.find((candidate) => candidate.id === id);
+    const replica = replicas.find((candidate) => candidate.id === id);
     const isRunning =
-      member?.alive === true || lifecycleRequests.some((request) => request.id === id && request.kind === "start");
-    return isRunning ? (member?.conditions.paused ? "paused" : "up") : "down";
+      replica?.alive === true || lifecycleRequests.some((request) => request.id === id && request.kind === "start");
+    return isRunning ? (replica?.conditions.paused ? "paused" : "up") : "down";
   };
   const machines = { config, now, network, ids: committedMembers(state).voters, statusOf, changesAt: NEVER };
   const previousView = (state.controller?.placement ?? state.metadata)?.group;

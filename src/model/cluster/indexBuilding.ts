@@ -21,8 +21,8 @@ export function isFarBehind({ done, total }: IndexProgress): boolean {
 
 /** True if a search on this replica would take long, because its index lacks many insertions. */
 export function needsIndex(replica: AnyReplica): boolean {
-  const { journal } = searchedStoreOf(replica);
-  if (journal === undefined || journal.insertions.length <= MAX_INLINE_INSERTIONS) return false;
+  const { insertionLog } = searchedStoreOf(replica);
+  if (insertionLog === undefined || insertionLog.insertions.length <= MAX_INLINE_INSERTIONS) return false;
   return isFarBehind(indexProgress(replica));
 }
 

@@ -46,8 +46,8 @@ function announceMembers(
   });
 }
 
-function isUp({ members }: ClusterState, id: ReplicaId): boolean {
-  return members[slotOf(id)]?.alive === true;
+function isUp({ replicas }: ClusterState, id: ReplicaId): boolean {
+  return replicas[slotOf(id)]?.alive === true;
 }
 
 /** The `voters` from which the running replica `id` has not fetched everything since the last change. */
@@ -57,7 +57,7 @@ function pendingStreamSources(
   id: ReplicaId,
   voters: readonly ReplicaId[],
 ): readonly ReplicaId[] {
-  const { fetched } = state.members[slotOf(id)]?.status ?? {};
+  const { fetched } = state.replicas[slotOf(id)]?.status ?? {};
   const streamedFrom = isUp(state, id) && fetched?.change === group.committed?.logIndex ? (fetched?.from ?? []) : [];
   return voters.filter((otherVoter) => otherVoter !== id && !streamedFrom.includes(otherVoter));
 }

@@ -7,7 +7,7 @@ import { areConnected, findLocalMajority, type GroupReview, type MachineOf, type
 import { setConditions } from "./faults.ts";
 import { reportWorldEvent } from "./reportEvents.ts";
 import type { ClusterState } from "./state.ts";
-import type { Member } from "./world.ts";
+import type { ReplicaRecord } from "./world.ts";
 
 function translateEvent(event: NonNullable<GroupReview["event"]>): MetadataEvent {
   const member = replicaId(event.member);
@@ -32,15 +32,15 @@ function listEvents(
   ];
 }
 
-function informReplica(state: ClusterState, member: Member, { connected, excluded }: MetadataFacts): void {
-  const { lacksMetadata: _, excluded: __, isStarting: wasStarting, ...faults } = member.conditions;
-  const excludedPeers = excluded.filter((id) => id !== member.id);
-  const isStarting = state.config.cluster.metadata?.neededToStart === true && (wasStarting || !member.alive);
-  const exclusions = connected.includes(member.id)
+function informReplica(state: ClusterState, replica: ReplicaRecord, { connected, excluded }: MetadataFacts): void {
+  const { lacksMetadata: _, excluded: __, isStarting: wasStarting, ...faults } = replica.conditions;
+  const excludedPeers = excluded.filter((id) => id !== replica.id);
+  const isStarting = state.config.cluster.metadata?.neededToStart === true && (wasStarting || !replica.alive);
+  const exclusions = connected.includes(replica.id)
     ? excludedPeers.length > 0 && { excluded: excludedPeers }
     : { lacksMetadata: true, ...(isStarting && { isStarting }) };
   const conditions = { ...faults, ...exclusions };
-  if (!deepEqual(conditions, member.conditions)) setConditions(state, member, conditions);
+  if (!deepEqual(conditions, replica.conditions)) setConditions(state, replica, conditions);
 }
 
 /** Applies the group's latest review to one cluster or shard. */
@@ -51,7 +51,7 @@ export function followMetadata(
   machineOf: MachineOf,
 ): void {
   const { view } = review;
-  const ids = state.members.map(({ id }) => id);
+  const ids = state.replicas.map(({ id }) => id);
   const listConnected = (leader: Address | undefined): readonly ReplicaId[] =>
     ids.filter((id) => {
       const machine = machineOf(id);
@@ -67,5 +67,5 @@ export function followMetadata(
     unreachable: ids.filter((id) => view.unreachable?.some((machine) => machine === machineOf(id))),
     majority: findLocalMajority(view, ids, machineOf),
   };
-  for (const member of state.members) informReplica(state, member, state.metadata);
+  for (const replica of state.replicas) informReplica(state, replica, state.metadata);
 }

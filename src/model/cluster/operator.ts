@@ -29,7 +29,13 @@ import {
   wouldLoseQuorum,
 } from "./rollingRestart.ts";
 import type { ClusterState } from "./state.ts";
-import { type LifecycleRequest, liveLeader, type Member, type MembershipGroup, type OperatorWork } from "./world.ts";
+import {
+  type LifecycleRequest,
+  liveLeader,
+  type MembershipGroup,
+  type OperatorWork,
+  type ReplicaRecord,
+} from "./world.ts";
 
 /** Poll interval when no request is pending. A removed replica may learn of its removal late. */
 const IDLE_POLL_INTERVAL = seconds(1);
@@ -50,8 +56,8 @@ export function pollCluster(state: ClusterState, group: MembershipGroup): PollRe
   const [first] = group.requests;
   const isLeaderBased = hasLeader(state.config.cluster);
   if (!isLeaderBased) advanceLeaderlessChange(state, group, first?.kind === "members" ? first : undefined);
-  const stopRequests = state.members.flatMap((member) =>
-    shouldShutDown(state, group, member) ? endReplica(state, group, member) : [],
+  const stopRequests = state.replicas.flatMap((replica) =>
+    shouldShutDown(state, group, replica) ? endReplica(state, group, replica) : [],
   );
   const command =
     first && (first.kind === "restarts" ? restartNext(state, group, first) : handOver(state, group, first));
@@ -65,7 +71,7 @@ export function pollCluster(state: ClusterState, group: MembershipGroup): PollRe
 }
 
 /** True for a running replica that knows it was removed, and for a new replica that no request needs any more. */
-function shouldShutDown(state: ClusterState, { requests }: MembershipGroup, { id, alive }: Member): boolean {
+function shouldShutDown(state: ClusterState, { requests }: MembershipGroup, { id, alive }: ReplicaRecord): boolean {
   const membership = membershipOf(state, id);
   // Without elections, the operator itself tells a replica of its removal.
   if (membership === "removed") return !electsLeader(state.config.cluster);
@@ -76,12 +82,16 @@ function shouldShutDown(state: ClusterState, { requests }: MembershipGroup, { id
 }
 
 /** Retires a replica permanently, and returns the instruction to stop it if it is running. */
-export function endReplica(state: ClusterState, group: MembershipGroup, member: Member): readonly LifecycleRequest[] {
-  const { id, alive } = member;
+export function endReplica(
+  state: ClusterState,
+  group: MembershipGroup,
+  replica: ReplicaRecord,
+): readonly LifecycleRequest[] {
+  const { id, alive } = replica;
   if (!group.departed.includes(id)) group.departed = [...group.departed, id];
-  flushDisk(member);
+  flushDisk(replica);
   const stopRequests = alive ? stopProcess(state, id) : [];
-  member.refusesConnections = true;
+  replica.refusesConnections = true;
   reportWorldEvent(state, state.now, { kind: "replicaLeft", replicaId: id });
   return stopRequests;
 }
@@ -93,13 +103,17 @@ function getRequestProgress(group: MembershipGroup, { number }: OperatorRequest,
 }
 
 /** The most up-to-date running voter that is not leaving; undefined if there is none. */
-function pickSuccessor(state: ClusterState, leader: Member, leavingIds: readonly ReplicaId[]): ReplicaId | undefined {
+function pickSuccessor(
+  state: ClusterState,
+  leader: ReplicaRecord,
+  leavingIds: readonly ReplicaId[],
+): ReplicaId | undefined {
   const { voters } = committedMembers(state);
   const eligibleFollowers = leader.status.progress.filter(
     ({ replicaId: id }) =>
       voters.includes(id) &&
       !leavingIds.includes(id) &&
-      state.members[slotOf(id)]?.alive === true &&
+      state.replicas[slotOf(id)]?.alive === true &&
       !cannotBeAppointed(state, id),
   );
   return eligibleFollowers.toSorted((a, b) => b.matchIndex - a.matchIndex)[0]?.replicaId;
@@ -117,13 +131,13 @@ function requestTransferOnce(state: ClusterState, work: OperatorWork, leavingIds
 
 /** Repeats a transfer that a rolling restart cannot do without, since a fault may have defeated the last attempt. */
 function insistOnTransfer(state: ClusterState, work: OperatorWork, leader: ReplicaId): Command | undefined {
-  const { retries = 0 } = work;
+  const { retryCount = 0 } = work;
   if (
     work.hasAsked &&
-    retries < MAX_TRANSFER_RETRIES &&
+    retryCount < MAX_TRANSFER_RETRIES &&
     timeBetween(work.waitsUntil, state.now) >= TRANSFER_RETRY_DELAY
   )
-    Object.assign(work, { hasAsked: false, retries: retries + 1 });
+    Object.assign(work, { hasAsked: false, retryCount: retryCount + 1 });
   return requestTransferOnce(state, work, [leader], DELAY_AFTER_HANDOVER);
 }
 
@@ -158,17 +172,17 @@ function sendRequestsToLeader(state: ClusterState, group: MembershipGroup): void
  * leaderless replica has caught up once it has started and received its hints. Nobody waits for hints on a timer.
  */
 export function hasCaughtUp(state: ClusterState, work: Pick<OperatorWork, "target">, id: ReplicaId): boolean {
-  const [leader, member] = [liveLeader(state), state.members[slotOf(id)]];
-  if (member?.disk.leaderlessDisk !== undefined) {
-    const hasHintsForIt = ({ alive, disk }: Member) =>
+  const [leader, replica] = [liveLeader(state), state.replicas[slotOf(id)]];
+  if (replica?.disk.leaderlessDisk !== undefined) {
+    const hasHintsForIt = ({ alive, disk }: ReplicaRecord) =>
       alive && disk.leaderlessDisk?.hints.some(({ to }) => to === id) === true;
-    const awaitsHints = !state.config.cluster.leaderless?.hintInterval && state.members.some(hasHintsForIt);
-    return member.alive && !member.conditions.isStarting && !awaitsHints;
+    const awaitsHints = !state.config.cluster.leaderless?.hintInterval && state.replicas.some(hasHintsForIt);
+    return replica.alive && !replica.conditions.isStarting && !awaitsHints;
   }
-  if (leader === undefined || member?.alive !== true || member.status.leaderId !== leader.id) return false;
+  if (leader === undefined || replica?.alive !== true || replica.status.leaderId !== leader.id) return false;
   const target: LogIndex = work.target ?? leader.status.commitIndex;
   work.target = target;
-  return member.status.lastApplied >= target;
+  return replica.status.lastApplied >= target;
 }
 
 /** Ends a rolling restart that has waited too long, so that the membership changes behind it can begin. */
@@ -216,7 +230,7 @@ function restartNext(state: ClusterState, group: MembershipGroup, request: Rolli
     return undefined;
   }
   const members = committedMembers(state);
-  const pendingIds = allMembersOf(members).filter((id) => !stopped.includes(id) && state.members[slotOf(id)]?.alive);
+  const pendingIds = allMembersOf(members).filter((id) => !stopped.includes(id) && state.replicas[slotOf(id)]?.alive);
   if (pendingIds.length === 0) {
     removeRequests(group, (candidate) => candidate === request);
     reportWorldEvent(state, state.now, { kind: "orderEnded", order: request, how: "done" });

@@ -25,8 +25,8 @@ function plannedVoters(world: World, requests = world.group?.requests ?? []): re
   return unionOf(committedMembers(world).voters, joiningReplicas(requests)).filter((id) => !leavingIds.includes(id));
 }
 
-function checkReplicaLimit({ members }: World, field: string, newcomers: number): Problem {
-  if (members.length + newcomers <= MAX_REPLICAS) return undefined;
+function checkReplicaLimit({ replicas }: World, field: string, newcomers: number): Problem {
+  if (replicas.length + newcomers <= MAX_REPLICAS) return undefined;
   return problem(field, `A run can create at most ${MAX_REPLICAS} replicas, including removed ones. Start a new run.`);
 }
 
@@ -56,7 +56,7 @@ function validateRemoval(world: World, id: ReplicaId, isReplaced: boolean): Prob
 
 function validateVoters(world: World, voters: readonly ReplicaId[]): Problem {
   const plannedIds = plannedVoters(world);
-  const highestId = world.members.length;
+  const highestId = world.replicas.length;
   const sizeProblem = checkEnoughRemain(world, "voters", unionOf(voters).length);
   if (sizeProblem !== undefined) return sizeProblem;
   const removedId = voters.find((id) => id <= highestId && !plannedIds.includes(id));
@@ -198,7 +198,7 @@ export function dropAllRequests(state: ClusterState): void {
 /** Queues a command's requests, and returns the new replicas to start. */
 export function enqueueOperatorRequests(state: ClusterState, command: OperatorCommand): readonly LifecycleRequest[] {
   const group = wakeOperator(state);
-  const highestId = state.members.length;
+  const highestId = state.replicas.length;
   switch (command.kind) {
     case "addReplica":
       queueChange(state, group, {
@@ -232,7 +232,7 @@ export function enqueueOperatorRequests(state: ClusterState, command: OperatorCo
     case "cancelOrder":
       cancelRequests(state, group, findRequest(state, command.order)?.partOf);
   }
-  return state.members.filter(({ id }) => slotOf(id) >= highestId).map(({ id }) => ({ kind: "start", id }));
+  return state.replicas.filter(({ id }) => slotOf(id) >= highestId).map(({ id }) => ({ kind: "start", id }));
 }
 
 function memberNoun({ config }: World): string {

@@ -33,9 +33,9 @@ function mergeAnswers(coordinator: LeaderlessState, peers: readonly LeaderlessSt
     readSet,
     peers.filter(isServing).map(({ id }) => id),
   );
-  const size = 1 + ids.findIndex((_, last) => hasReadQuorum(coordinator, readSet, ids.slice(0, last + 1)));
-  const quorum = peers.filter(({ id }) => ids.includes(id)).slice(0, size);
-  if (size <= 1) return quorum[0] && answerFrom(quorum[0]);
+  const quorumSize = 1 + ids.findIndex((_, last) => hasReadQuorum(coordinator, readSet, ids.slice(0, last + 1)));
+  const quorum = peers.filter(({ id }) => ids.includes(id)).slice(0, quorumSize);
+  if (quorumSize <= 1) return quorum[0] && answerFrom(quorum[0]);
   const { confirmNeighbours, conflictRule } = leaderlessConfigOf(coordinator.config);
   return {
     stores: quorum.map(searchedStoreOf),

@@ -2,7 +2,7 @@
  * Random fault injection (a "game day"): a fault hits a random replica at intervals and ends after a while. The
  * schedule is part of the run's state, so a replay hits the same replicas.
  */
-import { nextBelow } from "../../base/rng.ts";
+import { randomIntBelow } from "../../base/rng.ts";
 import { addTime, type Micros, minTime, NEVER } from "../../base/units.ts";
 import type { RandomFaultPlan } from "../protocol/commands.ts";
 import { resolveFaultEnd } from "./activeFaults.ts";
@@ -53,11 +53,11 @@ export function takeScheduledFault(state: World): ScheduledFault | undefined {
  * Picks a random running replica for the fault and schedules its recovery. Returns undefined if no replica is eligible.
  */
 function drawRandomFault(state: World, { fault, lasts }: RandomFaultPlan): ScheduledFault | undefined {
-  const validTargets = state.members.filter(
+  const validTargets = state.replicas.filter(
     ({ id, alive }) => alive && validateCommand(state, { ...fault, replicaId: id }) === undefined,
   );
   if (validTargets.length === 0) return undefined;
-  const replicaId = validTargets[nextBelow(state.selectors.rng, validTargets.length)]?.id;
+  const replicaId = validTargets[randomIntBelow(state.selectors.rng, validTargets.length)]?.id;
   if (replicaId === undefined) return undefined;
   state.gameDay.lastFault -= 1;
   const number = state.config.faults === "together" ? undefined : state.gameDay.lastFault;

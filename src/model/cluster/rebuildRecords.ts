@@ -5,19 +5,19 @@
  */
 import { type Micros, micros } from "../../base/units.ts";
 import { lookahead } from "../network/network.ts";
-import type { Member, World } from "./world.ts";
+import type { ReplicaRecord, World } from "./world.ts";
 
-function findLastKnown({ config }: World, changes: NonNullable<Member["rebuildChanges"]>, at: Micros): number {
+function findLastKnown({ config }: World, changes: NonNullable<ReplicaRecord["rebuildChanges"]>, at: Micros): number {
   const knownUntil = micros(at - lookahead(config.network));
   return changes.findLastIndex((change) => change.at < knownUntil);
 }
 
 /** Keeps only the changes within one lookahead, and the last change before them. */
-export function recordRebuildChange(world: World, member: Member, isRebuilding: boolean, at: Micros): void {
-  const changes = member.rebuildChanges ?? [];
-  member.rebuildChanges = [...changes.slice(Math.max(0, findLastKnown(world, changes, at))), { at, isRebuilding }];
+export function recordRebuildChange(world: World, replica: ReplicaRecord, isRebuilding: boolean, at: Micros): void {
+  const changes = replica.rebuildChanges ?? [];
+  replica.rebuildChanges = [...changes.slice(Math.max(0, findLastKnown(world, changes, at))), { at, isRebuilding }];
 }
 
-export function isKnownToRebuild(world: World, { rebuildChanges }: Member, at: Micros): boolean {
+export function isKnownToRebuild(world: World, { rebuildChanges }: ReplicaRecord, at: Micros): boolean {
   return rebuildChanges?.[findLastKnown(world, rebuildChanges, at)]?.isRebuilding === true;
 }

@@ -2,7 +2,7 @@
 
 import type { ReplicaId } from "../../base/ids.ts";
 import { interleave, type Machine } from "../../base/interleave.ts";
-import { type RngState, rngStream, Stream } from "../../base/rng.ts";
+import { type RngState, rngStream, StreamKind } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
 import type { LeaderlessState } from "../leaderless/state.ts";
 import {
@@ -82,7 +82,7 @@ export interface ReplicaStartParams {
 /** Makes the state of a replica that starts from its disk. Every start has its own stream of random numbers. */
 export function startReplica(params: ReplicaStartParams, config: ClusterConfig, disk: Disk): AnyReplica {
   const { id, seed, incarnation, at, conditions } = params;
-  const rng = rngStream(seed, Stream.replica, id, incarnation);
+  const rng = rngStream(seed, StreamKind.replica, id, incarnation);
   const replica = RUNTIMES[kindOfCluster(config)].create(id, config, disk, rng, at, conditions);
   // The run begins with finished indexes.
   if (incarnation > 1 || at > 0) startIndexRebuild(replica, replica.store.items.size, at);

@@ -57,8 +57,8 @@ export function reportReplicaEvent(state: ClusterState, at: Micros, replicaId: R
   else if (fact.kind === "rolledBack") counters.entriesRolledBack += fact.to - fact.from + 1;
   else if (fact.kind === "snapshotInstalled") counters.entriesRolledBack += fact.undone;
   else if (fact.kind === "indexRebuildStarted" || fact.kind === "indexRebuildEnded") {
-    const member = assertDefined(state.members[slotOf(replicaId)], "the replica that reports an event");
-    recordRebuildChange(state, member, fact.kind === "indexRebuildStarted", at);
+    const replica = assertDefined(state.replicas[slotOf(replicaId)], "the replica that reports an event");
+    recordRebuildChange(state, replica, fact.kind === "indexRebuildStarted", at);
   }
   const endedRequests =
     state.group === undefined ? undefined : trackMembershipEvent(state.group, replicaId, fact, state.config.cluster);

@@ -34,14 +34,14 @@ export function wouldLoseQuorum(cluster: ClusterView, stoppedIds: readonly Repli
   const { cluster: config } = cluster.config;
   const { voters } = committedMembers(cluster);
   const controller = readControllerFacts(cluster);
-  const unwritableMembers =
-    config.rollingRestart === "safe" ? cluster.members.filter((member) => !canStoreWrites(member)) : [];
+  const unwritableReplicas =
+    config.rollingRestart === "safe" ? cluster.replicas.filter((replica) => !canStoreWrites(replica)) : [];
   const rules = restartRulesAmong(config, voters, {
     controller: controller && { ...controller, majority: undefined },
     metadata: cluster.metadata,
     excluded: cluster.metadata?.excluded,
   });
-  const remaining = listVoterReach(cluster, [...stoppedIds, ...unwritableMembers.map(({ id }) => id)]);
+  const remaining = listVoterReach(cluster, [...stoppedIds, ...unwritableReplicas.map(({ id }) => id)]);
   const remainingCount = voters.length - stoppedIds.length;
   if (stoppedIds.length === 0 || remainingCount <= 0) return false;
   if (wouldStopController(cluster, stoppedIds)) return true;
@@ -88,8 +88,8 @@ export function mustTransferFirst(cluster: ClusterView, stoppedIds: readonly Rep
 /** True if the cluster has a controller, and a transfer to this replica would only hold up writes. */
 export function cannotBeAppointed(cluster: ClusterView, id: ReplicaId): boolean {
   if (cluster.controller === undefined) return false;
-  const isAvailable = cluster.members.some(
-    (member) => member.id === id && !member.conditions.paused && canStoreWrites(member),
+  const isAvailable = cluster.replicas.some(
+    (replica) => replica.id === id && !replica.conditions.paused && canStoreWrites(replica),
   );
   return !isAvailable || lacksController(cluster, id);
 }

@@ -47,7 +47,7 @@ class RunViewer {
       isPlaying,
       playbackRate: rate,
       actualRate: isPlaying ? rate : 0,
-      failure: undefined,
+      runError: undefined,
       extent: { end: span.to, branch: 0, lastSequence: 0 },
     });
     // The small view of a compared run needs no events or receipts, so avoid sending their embeddings to another

@@ -4,7 +4,7 @@
  */
 import { type Micros, maxTime, minTime, ZERO } from "../../base/units.ts";
 import { runWithIndexes } from "../cluster/indexBuilding.ts";
-import { everyFewEvents, type Run } from "../cluster/run.ts";
+import { type Run, throttleCheck } from "../cluster/run.ts";
 import { pointSpacing, RunMeter } from "../observers/comparisonMeter.ts";
 import { MINIMAL_MONITORING } from "../observers/monitor.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
@@ -62,7 +62,7 @@ export class BaselineReplay {
    */
   advance(shouldPause: () => boolean): boolean {
     const { from } = this.#span;
-    const isPauseDue = everyFewEvents(shouldPause);
+    const isPauseDue = throttleCheck(shouldPause);
     for (;;) {
       const next = this.#commands[this.#rewrittenCommands.length];
       const departsHere = this.#departure === undefined && (next === undefined || next.at > from);

@@ -31,7 +31,7 @@ export function contentOf<Kind extends MessageSummary["kind"]>(
 }
 
 /** The first fact of the kind `kind` that `event` reported; undefined if there is no such fact. */
-export function factOf<Kind extends ClusterEvent["fact"]["kind"]>(
+export function findFact<Kind extends ClusterEvent["fact"]["kind"]>(
   event: ChronicleEvent | undefined,
   kind: Kind,
 ): FactOf<Kind> | undefined {
@@ -127,7 +127,7 @@ export class ChronicleIndex {
     return this.chronicle.events.findLast((event) => {
       const isEarlier = typeof limit === "number" ? event.at <= limit : this.isBefore(event, limit);
       if (!isEarlier) return false;
-      const commandDone = factOf(event, "commandDone");
+      const commandDone = findFact(event, "commandDone");
       return (
         event.trigger.kind === "command" &&
         commandDone !== undefined &&
@@ -154,8 +154,8 @@ export class ChronicleIndex {
   /** The last event up to and including `limit` in which `replica` stored `entry` in its log. */
   stored(replica: ReplicaId, entry: EntryPosition, limit: ChronicleEvent | Micros): ChronicleEvent | undefined {
     const matches = (event: ChronicleEvent) => {
-      const end = event.replicaState?.logEnd;
-      const previousLogEnd = this.replicaStateBefore(event)?.logEnd;
+      const end = event.replicaState?.lastLogVersion;
+      const previousLogEnd = this.replicaStateBefore(event)?.lastLogVersion;
       if (end === undefined || previousLogEnd === undefined || end.logIndex < entry.logIndex) return false;
       if (previousLogEnd === end || (previousLogEnd.logIndex >= entry.logIndex && previousLogEnd.term === end.term))
         return false;
@@ -198,7 +198,7 @@ export function causesOf(history: ChronicleIndex, event: ChronicleEvent): readon
 }
 
 export function isRestore(event: ChronicleEvent): boolean {
-  return factOf(event, "commandDone")?.command.kind === "restoreBackup";
+  return findFact(event, "commandDone")?.command.kind === "restoreBackup";
 }
 
 function flightOf({ trigger }: ChronicleEvent): number | undefined {
@@ -227,7 +227,7 @@ export function findTimerOrigin(history: ChronicleIndex, event: ChronicleEvent):
         event,
         (candidate) =>
           (candidate.trigger.kind === "timer" && candidate.trigger.timer === "heartbeat") ||
-          factOf(candidate, "becameLeader") !== undefined,
+          findFact(candidate, "becameLeader") !== undefined,
       );
     default:
       return undefined;

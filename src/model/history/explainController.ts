@@ -7,7 +7,7 @@ import type { ControllerConfig } from "../protocol/controller/controller.ts";
 import type { ControllerStatement, InSyncRequest } from "../protocol/controller/controllerChronicle.ts";
 import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../protocol/events/events.ts";
-import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, contentOf, type FactOf, findFact } from "./directCauses.ts";
 import {
   commandSteps,
   explainLag,
@@ -86,7 +86,7 @@ function lastFactStep(
 ) {
   return factStep(
     history,
-    history.last(replica, event, (candidate) => factOf(candidate, kind) !== undefined),
+    history.last(replica, event, (candidate) => findFact(candidate, kind) !== undefined),
     kind,
   );
 }
@@ -221,7 +221,7 @@ function inSyncReasons(history: ChronicleIndex, event: ChronicleEvent, fact: Fac
 function leaseReasons(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
   const lease = assertDefined(controllerConfigOf(history).lease, "the lease that has expired");
   const clock = history.lastFault(["clock"], replica, event);
-  const command = factOf(clock, "commandDone")?.command;
+  const command = findFact(clock, "commandDone")?.command;
   const causes = [
     ...explainUnansweredPings(history, replica, spanBefore(event, lease)),
     ...(command?.kind === "clock" && command.drift > 0 ? commandSteps(history, clock) : []),
@@ -238,9 +238,9 @@ export function explainDropping(
 ): Steps {
   const silence = controllerConfigOf(history).dropFollowerAfter;
   if (silence === undefined) return [];
-  const isChange = (candidate: ChronicleEvent): boolean => factOf(candidate, "waitsFor") !== undefined;
+  const isChange = (candidate: ChronicleEvent): boolean => findFact(candidate, "waitsFor") !== undefined;
   const changed = isChange(event) ? event : history.last(replica, event, isChange);
-  if (changed === undefined || !factOf(changed, "waitsFor")?.dropped?.includes(follower)) return [];
+  if (changed === undefined || !findFact(changed, "waitsFor")?.dropped?.includes(follower)) return [];
   const causes = orBeforeChronicle(history, explainLag(history, replica, follower, spanBefore(changed, silence)));
   return [statementStep({ kind: "droppedFollower", actor: replica, follower, silence }, causes, changed)];
 }
@@ -280,14 +280,14 @@ function awaitedReasons(
   // A busy replica reports a change some time after making it.
   const changed = history.event(event.continuesEvent) ?? event;
   const previouslyAwaited = history.replicaStateBefore(changed)?.awaited;
-  if (factOf(event, "becameLeader") !== undefined || previouslyAwaited === undefined)
+  if (findFact(event, "becameLeader") !== undefined || previouslyAwaited === undefined)
     return [factStep(history, event, "becameLeader")];
   const previous = history.last(
     replica,
     event,
-    (candidate) => candidate !== event && factOf(candidate, "waitsFor") !== undefined,
+    (candidate) => candidate !== event && findFact(candidate, "waitsFor") !== undefined,
   );
-  const { dropped = [] } = factOf(previous, "waitsFor") ?? {};
+  const { dropped = [] } = findFact(previous, "waitsFor") ?? {};
   return [
     ...previouslyAwaited
       .filter((id) => !replicas.includes(id))
@@ -353,7 +353,7 @@ export function controllerReasons(
       return inSyncReasons(history, event, fact);
     case "verdictBroken": {
       if (fact.name === "LeaseSafety") return orBeforeChronicle(history, lastAppointmentSteps(history, event));
-      if (fact.name !== "AcknowledgedWritesKept" || factOf(event, "writeLost") !== undefined) return undefined;
+      if (fact.name !== "AcknowledgedWritesKept" || findFact(event, "writeLost") !== undefined) return undefined;
       // A periodic check finds a write that only a deposed leader has, so `event` itself is unrelated.
       const unclean = decisionSteps(
         history,

@@ -2,7 +2,7 @@
 import { isReplica, type ReplicaId } from "../../base/ids.ts";
 import { timeBetween } from "../../base/units.ts";
 import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
-import { type ChronicleIndex, contentOf, type FactOf, factOf, findTimerOrigin, isRestore } from "./directCauses.ts";
+import { type ChronicleIndex, contentOf, type FactOf, findFact, findTimerOrigin, isRestore } from "./directCauses.ts";
 import {
   CAUSE_BEFORE_CHRONICLE,
   type ExplanationStep,
@@ -21,7 +21,7 @@ export function leaderStep(
 ): ExplanationStep {
   return factStep(
     history,
-    history.last(leader, limit, (event) => factOf(event, "becameLeader")?.term === term),
+    history.last(leader, limit, (event) => findFact(event, "becameLeader")?.term === term),
     "becameLeader",
   );
 }
@@ -35,7 +35,7 @@ export function campaignStep(
   limit: ChronicleEvent,
 ): ExplanationStep {
   const matches = (event: ChronicleEvent) => {
-    const fact = factOf(event, "electionStarted");
+    const fact = findFact(event, "electionStarted");
     return fact?.term === term && fact.preVote === isPreVote;
   };
   return factStep(history, history.last(candidate, limit, matches), "electionStarted");
@@ -59,7 +59,7 @@ export function voteSteps(
     const reply = history.received(receiveEvent);
     if (voter === replica || receiveEvent === undefined || reply === undefined) return [];
     const grantEvent = history.last(voter, receiveEvent, (candidate) => {
-      const fact = factOf(candidate, "voteGranted");
+      const fact = findFact(candidate, "voteGranted");
       return fact?.candidate === replica && fact.term === term && fact.preVote === isPreVote;
     });
     return [{ ...factStep(history, grantEvent, "voteGranted"), message: reply }];
@@ -81,7 +81,7 @@ export function electionReasons(
     const transferEvent = history.last(
       request.from,
       event,
-      (candidate) => factOf(candidate, "transferStarted")?.to === replica,
+      (candidate) => findFact(candidate, "transferStarted")?.to === replica,
     );
     return [factStep(history, transferEvent, "transferStarted")];
   }
@@ -126,7 +126,7 @@ export function electionReasons(
 /** The first of the failed elections in a row that a replica had before `event`; undefined if there was none. */
 function firstFailedElection(history: ChronicleIndex, event: ChronicleEvent): ChronicleEvent | undefined {
   let first: ChronicleEvent | undefined;
-  for (let timerEvent = findTimerOrigin(history, event); factOf(timerEvent, "electionStarted") !== undefined; ) {
+  for (let timerEvent = findTimerOrigin(history, event); findFact(timerEvent, "electionStarted") !== undefined; ) {
     first = timerEvent;
     timerEvent = first === undefined ? undefined : findTimerOrigin(history, first);
   }
@@ -141,11 +141,11 @@ function failedElectionsStep(
   replica: ReplicaId,
 ): ExplanationStep {
   const last = findTimerOrigin(history, event) ?? first;
-  const term = factOf(last, "electionStarted")?.term ?? 0;
+  const term = findFact(last, "electionStarted")?.term ?? 0;
   const steps = history.replicas.flatMap((voter): readonly ExplanationStep[] => {
     if (voter === replica) return [];
     const matches = (reported: ChronicleEvent) => {
-      const fact = factOf(reported, "voteRefused");
+      const fact = findFact(reported, "voteRefused");
       return fact?.candidate === replica && fact.term === term;
     };
     const refused = history.last(voter, event, matches);
@@ -155,7 +155,7 @@ function failedElectionsStep(
   const claim = {
     kind: "failedElections",
     actor: replica,
-    from: factOf(first, "electionStarted")?.term ?? term,
+    from: findFact(first, "electionStarted")?.term ?? term,
     to: term,
   } as const;
   return { claim, event: last, because: [...steps, factStep(history, first, "electionStarted")] };
@@ -175,11 +175,11 @@ export function stepDownReasons(
   }
   if (from === undefined || !isReplica(from)) return [CAUSE_BEFORE_CHRONICLE];
   const campaignEvent = history.last(from, event, (candidate) => {
-    const campaign = factOf(candidate, "electionStarted");
-    const victory = factOf(candidate, "becameLeader");
+    const campaign = findFact(candidate, "electionStarted");
+    const victory = findFact(candidate, "becameLeader");
     return (campaign?.preVote === false && campaign.term === fact.newTerm) || victory?.term === fact.newTerm;
   });
-  const kind = factOf(campaignEvent, "becameLeader")?.term === fact.newTerm ? "becameLeader" : "electionStarted";
+  const kind = findFact(campaignEvent, "becameLeader")?.term === fact.newTerm ? "becameLeader" : "electionStarted";
   return [factStep(history, campaignEvent, kind)];
 }
 
@@ -192,11 +192,11 @@ export function refusalReasons(
 ) {
   const campaign = campaignStep(history, fact.candidate, fact.term, fact.preVote, event);
   const isOther = (candidate: ChronicleEvent) => {
-    const vote = factOf(candidate, "voteGranted");
-    const ownCampaign = factOf(candidate, "electionStarted");
+    const vote = findFact(candidate, "voteGranted");
+    const ownCampaign = findFact(candidate, "electionStarted");
     return (vote?.term === fact.term && !vote.preVote) || (ownCampaign?.term === fact.term && !ownCampaign.preVote);
   };
   const candidate = fact.reason === "alreadyVoted" ? history.last(replica, event, isOther) : undefined;
-  const kind = factOf(candidate, "voteGranted") === undefined ? "electionStarted" : "voteGranted";
+  const kind = findFact(candidate, "voteGranted") === undefined ? "electionStarted" : "voteGranted";
   return candidate === undefined ? [campaign] : [factStep(history, candidate, kind), campaign];
 }

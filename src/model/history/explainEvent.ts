@@ -2,7 +2,7 @@
 import { isReplica, type ReplicaId } from "../../base/ids.ts";
 import type { ChronicleEvent, Claim } from "../protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../protocol/events/events.ts";
-import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, contentOf, type FactOf, findFact } from "./directCauses.ts";
 import { controllerReasons } from "./explainController.ts";
 import {
   campaignStep,
@@ -72,7 +72,7 @@ function commitReasons(
     const sender = history.event(
       history.received(confirmingEvent(history, event, replica, id, index) ?? event)?.sentIn,
     );
-    const version = event.replicaState?.logEnd;
+    const version = event.replicaState?.lastLogVersion;
     const entry = entryAt(history, event, replica, index) ?? version;
     const stored = entry === undefined ? undefined : history.stored(id, entry, sender ?? event);
     if (entry === undefined || (stored === undefined && id === replica)) return [];
@@ -84,8 +84,12 @@ function commitReasons(
 
 /** Version of the log entry that `replica` had at `index` when that entry was the last one; undefined if not known. */
 function entryAt(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId, index: number) {
-  const appendEvent = history.last(replica, event, ({ replicaState }) => replicaState?.logEnd.logIndex === index);
-  return appendEvent?.replicaState?.logEnd;
+  const appendEvent = history.last(
+    replica,
+    event,
+    ({ replicaState }) => replicaState?.lastLogVersion.logIndex === index,
+  );
+  return appendEvent?.replicaState?.lastLogVersion;
 }
 
 function storeReasons(history: ChronicleIndex, event: ChronicleEvent): readonly ExplanationStep[] {
@@ -97,7 +101,7 @@ function storeReasons(history: ChronicleIndex, event: ChronicleEvent): readonly 
   const entry = contentOf(message, "appendEntries")?.entries.at(-1);
   const from = message?.from;
   if (entry === undefined || from === undefined || !isReplica(from)) return [];
-  const version = event.replicaState?.logEnd;
+  const version = event.replicaState?.lastLogVersion;
   const sender = history.event(message?.sentIn);
   const stored = history.stored(from, { term: entry[0], logIndex: entry[1] }, sender ?? event);
   const first = sender !== undefined && history.received(sender)?.content.kind === "writeRequest" ? sender : stored;
@@ -148,7 +152,7 @@ function replicaReasons(
     case "rolledBack": {
       const leader = event.replicaState?.leader;
       const term = event.replicaState?.term ?? fact.term;
-      const previousLogEnd = history.replicaStateBefore(event)?.logEnd;
+      const previousLogEnd = history.replicaStateBefore(event)?.lastLogVersion;
       const stored = previousLogEnd === undefined ? undefined : history.stored(replica, previousLogEnd, event);
       const localSteps: readonly ExplanationStep[] =
         stored === undefined || previousLogEnd === undefined
@@ -172,7 +176,7 @@ function replicaReasons(
     case "snapshotInstalled": {
       const leader = history.received(event)?.from;
       if (leader === undefined) return [];
-      const matches = (candidate: ChronicleEvent) => factOf(candidate, "snapshotOffered")?.to === replica;
+      const matches = (candidate: ChronicleEvent) => findFact(candidate, "snapshotOffered")?.to === replica;
       return [factStep(history, history.last(leader, event, matches), "snapshotOffered")];
     }
     case "letterKept":
@@ -182,12 +186,12 @@ function replicaReasons(
     case "writeRefused": {
       const { leader } = fact;
       const startEvent = history.last(replica, event, (candidate) =>
-        Boolean(factOf(candidate, "takeoverStarted") ?? factOf(candidate, "transferStarted")),
+        Boolean(findFact(candidate, "takeoverStarted") ?? findFact(candidate, "transferStarted")),
       );
-      const startKind = factOf(startEvent, "takeoverStarted") === undefined ? "transferStarted" : "takeoverStarted";
+      const startKind = findFact(startEvent, "takeoverStarted") === undefined ? "transferStarted" : "takeoverStarted";
       const kind = leader === undefined ? "electionStarted" : leader === replica ? startKind : "leaderHeard";
       const leaderCommit = history.last(replica, event, (candidate) => {
-        const candidateFact = factOf(candidate, kind);
+        const candidateFact = findFact(candidate, kind);
         return candidateFact !== undefined && (candidateFact.kind !== "leaderHeard" || candidateFact.leader === leader);
       });
       return [factStep(history, leaderCommit, kind)];
@@ -210,7 +214,7 @@ const MEMBERSHIP_COMMANDS = [
 /** The step for the last membership change that a leader wrote up to `event`. */
 function changeStep(history: ChronicleIndex, event: ChronicleEvent): ExplanationStep {
   const matches = (candidate: ChronicleEvent) =>
-    candidate !== event && history.isBefore(candidate, event) && factOf(candidate, "membersWritten") !== undefined;
+    candidate !== event && history.isBefore(candidate, event) && findFact(candidate, "membersWritten") !== undefined;
   return factStep(history, history.chronicle.events.findLast(matches), "membersWritten");
 }
 
@@ -257,9 +261,9 @@ function explainLeaderlessViolation(
   event: ChronicleEvent,
   { item }: FactOf<"verdictBroken">,
 ): readonly ExplanationStep[] {
-  const lossFact = factOf(event, "writeLost");
+  const lossFact = findFact(event, "writeLost");
   if (lossFact !== undefined) return explainLeaderlessLoss(history, event, lossFact);
-  const answerFact = factOf(event, "answered");
+  const answerFact = findFact(event, "answered");
   if (answerFact !== undefined) return leaderlessAnswerReasons(history, event, answerFact);
   return item === undefined ? [] : explainResurrection(history, event, item);
 }

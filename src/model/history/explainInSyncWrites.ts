@@ -3,7 +3,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { timeBetween } from "../../base/units.ts";
 import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
-import { type ChronicleIndex, contentOf, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, contentOf, findFact } from "./directCauses.ts";
 import {
   controllerConfigOf,
   explainDropping,
@@ -26,11 +26,11 @@ export function explainNotAwaited(history: ChronicleIndex, event: ChronicleEvent
   );
   if (followers.length === 0) return [];
   // A deposed leader knows nothing of later decisions.
-  const changed = factOf(event, "waitsFor")
+  const changed = findFact(event, "waitsFor")
     ? event
-    : history.last(leader, event, (candidate) => factOf(candidate, "waitsFor") !== undefined);
+    : history.last(leader, event, (candidate) => findFact(candidate, "waitsFor") !== undefined);
   const removalCauses = followers.flatMap((id) => explainDropping(history, event, leader, id));
-  const outOfSyncIds = followers.filter((id) => !factOf(changed, "waitsFor")?.dropped?.includes(id));
+  const outOfSyncIds = followers.filter((id) => !findFact(changed, "waitsFor")?.dropped?.includes(id));
   if (outOfSyncIds.length === 0) return removalCauses;
   const causes = changed === undefined ? [] : outOfSyncIds.flatMap((id) => removalSteps(history, changed, id));
   return [
@@ -107,11 +107,11 @@ export function explainPendingWrite(
   const stepDownEvent = history.last(
     leader,
     event,
-    (candidate) => candidate.at >= receiveEvent.at && factOf(candidate, "steppedDown") !== undefined,
+    (candidate) => candidate.at >= receiveEvent.at && findFact(candidate, "steppedDown") !== undefined,
   );
   if (stepDownEvent !== undefined) return [factStep(history, stepDownEvent, "steppedDown")];
   const last = history.last(leader, event, ({ replicaState }) => replicaState !== undefined) ?? receiveEvent;
-  const index = receiveEvent.replicaState?.logEnd.logIndex ?? 0;
+  const index = receiveEvent.replicaState?.lastLogVersion.logIndex ?? 0;
   const missing = (last.replicaState?.awaited ?? []).filter(
     (id) => id !== leader && confirmingEvent(history, last, leader, id, index) === undefined,
   );
@@ -132,12 +132,12 @@ export function findLosingAppointment(
   version: Version,
 ): ChronicleEvent | undefined {
   return history.chronicle.events.find((candidate) => {
-    const fact = factOf(candidate, "leaderAppointed");
+    const fact = findFact(candidate, "leaderAppointed");
     if (!fact?.isUnclean || fact.term <= version.term || !history.isBefore(candidate, event)) return false;
     const takeoverEvent = history.last(
       fact.leader,
       event.at,
-      (otherEvent) => factOf(otherEvent, "becameLeader")?.term === fact.term,
+      (otherEvent) => findFact(otherEvent, "becameLeader")?.term === fact.term,
     );
     return history.stored(fact.leader, version, takeoverEvent ?? candidate) === undefined;
   });

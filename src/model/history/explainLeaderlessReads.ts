@@ -5,7 +5,7 @@ import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
 import type { LeaderlessMessage } from "../protocol/leaderless/leaderless.ts";
-import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, contentOf, type FactOf, findFact } from "./directCauses.ts";
 import { explainMissingVersion } from "./explainLeaderlessWrites.ts";
 import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep } from "./explainSilence.ts";
 import { ItemHistory, includesVersion, isSameWrite } from "./leaderlessItemHistory.ts";
@@ -109,7 +109,7 @@ function findMissedVersion(
   }
   // A client may have read the write before its writer hears that it is acknowledged.
   const isOwnRead = (event: ChronicleEvent) => {
-    const answerFact = factOf(event, "answered");
+    const answerFact = findFact(event, "answered");
     const question = history.chronicle.messages.find(
       (message) => contentOf(message, "readRequest")?.requestId === answerFact?.requestId,
     );
@@ -117,7 +117,7 @@ function findMissedVersion(
     return answerFact?.question === "get" && trigger?.kind === "ask" && trigger.id === id;
   };
   const previousRead =
-    client === undefined ? undefined : factOf(history.last(client, requestEvent, isOwnRead), "answered");
+    client === undefined ? undefined : findFact(history.last(client, requestEvent, isOwnRead), "answered");
   const previousVersion = previousRead?.appliedTo;
   const previousWrite =
     previousVersion === undefined || isSameWrite(previousVersion, returnedVersion)

@@ -9,7 +9,7 @@ import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/
 import type { Version } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, HINT_AFTER } from "../protocol/leaderless/leaderless.ts";
 import type { VersionChange } from "../protocol/leaderless/leaderlessChronicle.ts";
-import { type ChronicleIndex, type FactOf, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, type FactOf, findFact } from "./directCauses.ts";
 import {
   CAUSE_BEFORE_CHRONICLE,
   type ExplanationStep,
@@ -75,7 +75,7 @@ function explainStampInversion(
 /** A step for the last command up to `at` that removed data from the disk of `replica`; empty if there is none. */
 function diskLostStep(history: ChronicleIndex, replica: ReplicaId, at: Micros): readonly ExplanationStep[] {
   const last = history.lastFault(["wipe", "crash", "corrupt"], replica, at);
-  const kind = factOf(last, "commandDone")?.command.kind;
+  const kind = findFact(last, "commandDone")?.command.kind;
   if (last === undefined) return [];
   const cause = kind === "wipe" ? "wiped" : kind === "corrupt" ? "damaged" : "crashed";
   return [
@@ -214,7 +214,7 @@ export function explainResurrection(
 
 /** The replica of the command that `event` reports; undefined without such a command. */
 function commandTargetOf(event: ChronicleEvent | undefined): ReplicaId | undefined {
-  const command = factOf(event, "commandDone")?.command;
+  const command = findFact(event, "commandDone")?.command;
   return command !== undefined && "replicaId" in command ? command.replicaId : undefined;
 }
 
@@ -275,7 +275,7 @@ function explainPendingHint(
         (fact.kind === "lettersHandedOver" && fact.to === replica),
     ),
   );
-  const hintFact = factOf(hintEvent, "letterKept");
+  const hintFact = findFact(hintEvent, "letterKept");
   if (hintFact?.for !== replica || findCrashCommand(history, coordinator, at) !== undefined) return [];
   return [{ claim: { kind: "keptFor", actor: coordinator, to: replica }, event: hintEvent, because: [] }];
 }

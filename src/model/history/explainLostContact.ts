@@ -5,7 +5,7 @@ import { type Micros, micros } from "../../base/units.ts";
 import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../protocol/events/events.ts";
 import type { ControllerCommand } from "../protocol/faults/faultTable.ts";
-import { type ChronicleIndex, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, findFact } from "./directCauses.ts";
 import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep, factStep, lostStep } from "./explainSilence.ts";
 
 export interface Span {
@@ -103,7 +103,7 @@ export function explainUnheard(
 export function explainSlowness(history: ChronicleIndex, replica: ReplicaId, at: Micros): readonly ExplanationStep[] {
   return (["slow", "distance", "disk"] as const).flatMap((kind) => {
     const event = history.lastFault([kind], replica, at);
-    const command = factOf(event, "commandDone")?.command;
+    const command = findFact(event, "commandDone")?.command;
     const isActive =
       (command?.kind === "slow" && command.factor > 1) ||
       (command?.kind === "distance" && command.extra > 0) ||

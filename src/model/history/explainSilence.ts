@@ -3,7 +3,7 @@ import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ChronicleEvent, ChronicleMessage, Claim } from "../protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../protocol/events/events.ts";
-import { type ChronicleIndex, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, findFact } from "./directCauses.ts";
 
 /** A step of an explanation: a statement whose reasons are still to be found. */
 export interface ExplanationStep {
@@ -82,7 +82,7 @@ export function lostBetween(history: ChronicleIndex, from: Address, to: Address,
 /** The command that crashed `replica`; undefined if that replica was not down at time `at`. */
 export function findCrashCommand(history: ChronicleIndex, replica: ReplicaId, at: Micros): ChronicleEvent | undefined {
   const last = history.lastFault(["crash", "restart", "wipe"], replica, at);
-  return factOf(last, "commandDone")?.command.kind === "crash" ? last : undefined;
+  return findFact(last, "commandDone")?.command.kind === "crash" ? last : undefined;
 }
 
 /**
@@ -102,7 +102,7 @@ export function findCrashBeforeRestart(
 /** The command that paused `replica`; undefined if that replica was not paused at time `at`. */
 export function findPauseCommand(history: ChronicleIndex, replica: ReplicaId, at: Micros): ChronicleEvent | undefined {
   const last = history.lastFault(["pause", "resume", "crash", "restart", "wipe"], replica, at);
-  return factOf(last, "commandDone")?.command.kind === "pause" ? last : undefined;
+  return findFact(last, "commandDone")?.command.kind === "pause" ? last : undefined;
 }
 
 /** The command that made `replica` refuse writes; undefined if the replica accepts writes at `at`. */
@@ -112,7 +112,7 @@ export function findRefuseWritesCommand(
   at: Micros,
 ): ChronicleEvent | undefined {
   const last = history.lastFault(["refuseWrites", "acceptWrites"], replica, at);
-  return factOf(last, "commandDone")?.command.kind === "refuseWrites" ? last : undefined;
+  return findFact(last, "commandDone")?.command.kind === "refuseWrites" ? last : undefined;
 }
 
 /** Steps that explain why `to` heard nothing from `from` between `since` and `until`; empty if no reason is found. */
@@ -133,7 +133,7 @@ export function explainSilence(
     return [factStep(history, restore, "commandDone")];
   const lossSteps = lostBetween(history, from, to, since, until);
   if (lossSteps.length > 0) return lossSteps;
-  const stepDownEvent = history.last(from, until, (event) => factOf(event, "steppedDown") !== undefined);
+  const stepDownEvent = history.last(from, until, (event) => findFact(event, "steppedDown") !== undefined);
   return stepDownEvent === undefined || stepDownEvent.at < since
     ? []
     : [factStep(history, stepDownEvent, "steppedDown")];

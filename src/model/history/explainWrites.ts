@@ -4,7 +4,7 @@ import { type Micros, millis } from "../../base/units.ts";
 import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
-import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, contentOf, type FactOf, findFact } from "./directCauses.ts";
 import { explainPendingWrite, findLosingAppointment } from "./explainInSyncWrites.ts";
 import { firstNonEmpty } from "./explainLostContact.ts";
 import {
@@ -41,7 +41,7 @@ export function explainLostWrite(
   const { version, requestId } = fact;
   const acknowledged = history.chronicle.events.findLast(
     (otherEvent) =>
-      !history.isBefore(event, otherEvent) && factOf(otherEvent, "writeAcknowledged")?.requestId === requestId,
+      !history.isBefore(event, otherEvent) && findFact(otherEvent, "writeAcknowledged")?.requestId === requestId,
   );
   const acknowledger = history.received(acknowledged)?.from;
   const unclean = findLosingAppointment(history, event, version);
@@ -59,7 +59,7 @@ export function explainLostWrite(
   );
   const stops = [...crashEvents, wipeEvent].flatMap((stop) => stop ?? []);
   const takeoverEvent = history.chronicle.events.findLast((otherEvent) => {
-    const victory = factOf(otherEvent, "becameLeader");
+    const victory = findFact(otherEvent, "becameLeader");
     return victory !== undefined && victory.term > version.term && history.isBefore(otherEvent, event);
   });
   return [
@@ -155,9 +155,9 @@ export function unansweredReasons(
   if (stopEvent !== undefined) return [factStep(history, stopEvent, "commandDone")];
   if (request.arrivesAt > event.at) return [underWayStep(request)];
   const receiveEvent = history.event(request.arrivedIn);
-  const refused = factOf(receiveEvent, "writeRefused");
+  const refused = findFact(receiveEvent, "writeRefused");
   if (receiveEvent !== undefined && refused !== undefined) return [factStep(history, receiveEvent, "writeRefused")];
-  const stored = receiveEvent?.replicaState?.logEnd;
+  const stored = receiveEvent?.replicaState?.lastLogVersion;
   const quorumSteps: readonly ExplanationStep[] =
     stored === undefined || isLeaderlessChronicle(history) || contentOf(request, "writeRequest") === undefined
       ? []
@@ -250,7 +250,7 @@ function explainMissingEntry(
   if (lossSteps.length > 0) return lossSteps;
   const owner = history.chronicle.events.findLast(
     ({ replicaState, at: eventAt }) =>
-      eventAt <= at && replicaState?.role === "leader" && replicaState.logEnd.logIndex >= version.logIndex,
+      eventAt <= at && replicaState?.role === "leader" && replicaState.lastLogVersion.logIndex >= version.logIndex,
   )?.actor;
   const leader = owner !== undefined && isReplica(owner) ? owner : undefined;
   if (leader === undefined) return [CAUSE_BEFORE_CHRONICLE];
@@ -296,7 +296,7 @@ function findRollback(
   at: Micros,
 ): ChronicleEvent | undefined {
   return history.last(replica, at, (event) => {
-    const fact = factOf(event, "rolledBack");
+    const fact = findFact(event, "rolledBack");
     return fact !== undefined && fact.from <= logIndex && fact.to >= logIndex;
   });
 }
@@ -348,7 +348,7 @@ export function explainStaleAnswer(
   if (answerEvent === undefined || requestEvent === undefined) return [];
   const isGet = requestEvent.trigger.kind === "ask" && requestEvent.trigger.operation === "get";
   const missedWrites = history.chronicle.events.flatMap((event) => {
-    const acknowledgement = factOf(event, "writeAcknowledged");
+    const acknowledgement = findFact(event, "writeAcknowledged");
     const isMissed =
       acknowledgement !== undefined &&
       history.isBefore(event, requestEvent) &&

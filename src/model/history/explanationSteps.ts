@@ -51,8 +51,8 @@ function changeOf(history: ChronicleIndex, event: ChronicleEvent): Claim | undef
       replicaState.role === "leader" ? listCommitHolders(history, event, actor, replicaState.commitIndex) : [];
     return { kind: "committed", actor, index: replicaState.commitIndex, storedOn: holders };
   }
-  return replicaState.logEnd.logIndex > previousState.logEnd.logIndex
-    ? { kind: "stored", actor, version: replicaState.logEnd }
+  return replicaState.lastLogVersion.logIndex > previousState.lastLogVersion.logIndex
+    ? { kind: "stored", actor, version: replicaState.lastLogVersion }
     : undefined;
 }
 

@@ -4,7 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import type { StampedWrite, VersionChange } from "../protocol/leaderless/leaderlessChronicle.ts";
-import { type ChronicleIndex, factOf } from "./directCauses.ts";
+import { type ChronicleIndex, findFact } from "./directCauses.ts";
 
 /** A write, and the event in which its coordinator accepted it. */
 export interface AcceptedWrite {
@@ -129,7 +129,7 @@ export class ItemHistory {
   /** The event, up to `at`, in which a client heard that the write of `version` is acknowledged; else undefined. */
   acknowledged(version: Version, at: Micros): ChronicleEvent | undefined {
     return this.history.chronicle.events.find((event) => {
-      const fact = event.at <= at ? factOf(event, "writeAcknowledged") : undefined;
+      const fact = event.at <= at ? findFact(event, "writeAcknowledged") : undefined;
       return fact !== undefined && fact.operation.id === this.id && isSameWrite(fact.version, version);
     });
   }

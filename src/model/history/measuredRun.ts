@@ -3,7 +3,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { addTime, type Micros, minTime, NEVER } from "../../base/units.ts";
 import { runWithIndexes } from "../cluster/indexBuilding.ts";
 import { currentClusterConfig } from "../cluster/membership.ts";
-import { everyFewEvents, type Run } from "../cluster/run.ts";
+import { type Run, throttleCheck } from "../cluster/run.ts";
 import { combineObservers, type Observer } from "../observers/combineObservers.ts";
 import { pointSpacing, RunMeter } from "../observers/comparisonMeter.ts";
 import { SAMPLE_INTERVAL } from "../observers/viewOutbox.ts";
@@ -57,8 +57,8 @@ export class MeasuredRun {
    */
   advance(shouldPause: () => boolean): boolean {
     const { run, span, timeline, inputs } = this.#parts;
-    const pauses = everyFewEvents(shouldPause);
-    const isPauseDue = everyFewEvents(() => {
+    const pauses = throttleCheck(shouldPause);
+    const isPauseDue = throttleCheck(() => {
       timeline.checkpointIfDue(run);
       return shouldPause();
     });
@@ -119,7 +119,7 @@ export class MeasuredRun {
     return {
       name,
       settings: comparedSettingsOf(cluster),
-      voters: cluster.replicaCount,
+      voterCount: cluster.replicaCount,
       inputs,
       runHash: run.hash(),
       measures: this.#meter.measures(),

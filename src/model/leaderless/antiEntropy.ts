@@ -1,6 +1,6 @@
 /** Anti-entropy: two replicas compare the leaves of their hash trees, and send each other the versions they lack. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { nextBelow } from "../../base/rng.ts";
+import { randomIntBelow } from "../../base/rng.ts";
 import { addTime } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../protocol/item.ts";
@@ -38,7 +38,8 @@ export function startAntiEntropyRound(context: StepContext): void {
 function shufflePartners(context: StepContext): readonly ReplicaId[] {
   const remaining = [...otherReplicas(context.state)];
   const shuffled: ReplicaId[] = [];
-  while (remaining.length > 0) shuffled.push(...remaining.splice(nextBelow(context.state.rng, remaining.length), 1));
+  while (remaining.length > 0)
+    shuffled.push(...remaining.splice(randomIntBelow(context.state.rng, remaining.length), 1));
   return shuffled;
 }
 

@@ -3,7 +3,7 @@
  * failure only from silence, so it can choose a dead replica, and it cannot tell a stale replica from a current one.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { nextBelow } from "../../base/rng.ts";
+import { randomIntBelow } from "../../base/rng.ts";
 import { addTime, type Micros, millis, NEVER } from "../../base/units.ts";
 import { forwardsSearches } from "../protocol/config/effectiveConfig.ts";
 import { filterQuorumVoters, hasReadQuorum, listReadReplicas, otherReplicas } from "./quorums.ts";
@@ -43,5 +43,5 @@ export function chooseForwardTarget(context: StepContext): ReplicaId | undefined
   const liveReplicas = filterQuorumVoters(state, replicas, replicas).filter(
     (id) => !isConvicted(context, id) && hasReadQuorum(state, replicas, [id]),
   );
-  return liveReplicas.length === 0 ? undefined : liveReplicas[nextBelow(state.rng, liveReplicas.length)];
+  return liveReplicas.length === 0 ? undefined : liveReplicas[randomIntBelow(state.rng, liveReplicas.length)];
 }

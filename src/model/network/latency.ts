@@ -1,7 +1,7 @@
 /** Draws random latencies. Uses deterministic maths functions, so that every JavaScript engine gets the same result. */
 import { assertDefined, assertNever } from "../../base/assert.ts";
 import { cos, ln, pow } from "../../base/deterministicMath.ts";
-import { nextBelow, nextBetween, nextFraction, type RngState } from "../../base/rng.ts";
+import { nextBetween, nextFraction, type RngState, randomIntBelow } from "../../base/rng.ts";
 import { type Micros, maxTime, micros, NEVER, ZERO } from "../../base/units.ts";
 import type { LatencyModel } from "../protocol/network/latency.ts";
 
@@ -46,7 +46,7 @@ export function drawLatency(rng: RngState, model: LatencyModel): Micros {
     case "mixture":
       return drawFromMixture(rng, model.parts);
     case "samples":
-      return assertDefined(model.values[nextBelow(rng, model.values.length)], "a measured latency");
+      return assertDefined(model.values[randomIntBelow(rng, model.values.length)], "a measured latency");
     default:
       return assertNever(model);
   }

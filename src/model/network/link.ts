@@ -4,7 +4,7 @@
  * simulator.
  */
 import type { Address } from "../../base/ids.ts";
-import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../base/rng.ts";
+import { nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import { addTime, type Micros, maxTime, micros, minTime, ZERO } from "../../base/units.ts";
 import type { LinkQuality, MessageClass } from "../protocol/config/config.ts";
 import { longestLatency, shortestLatency } from "../protocol/network/latency.ts";
@@ -35,7 +35,7 @@ export function createLink(seed: number, from: Address, to: Address): Link {
   return {
     from,
     to,
-    rng: rngStream(seed, Stream.link, from, to),
+    rng: rngStream(seed, StreamKind.link, from, to),
     lastDeliverAt: ZERO,
     freeAt: ZERO,
     isDisconnected: false,
@@ -93,7 +93,7 @@ function scheduleArrival(link: Link, quality: LinkQuality, minimumLatency: Micro
   );
   if (nextChance(link.rng, quality.reordering)) {
     // The message is held back by up to the longest latency, without delaying others.
-    return addTime(arrivalAt, micros(nextBelow(link.rng, longestLatency(quality.latency) + 1)));
+    return addTime(arrivalAt, micros(randomIntBelow(link.rng, longestLatency(quality.latency) + 1)));
   }
   if (outgoing.messageClass === "reply") return arrivalAt;
   link.lastDeliverAt = maxTime(link.lastDeliverAt, arrivalAt);

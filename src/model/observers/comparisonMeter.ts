@@ -123,7 +123,7 @@ export class RunMeter {
   }
 
   #point(): SeriesPoint {
-    const writes = this.#latencies.writesFrom(this.#writesReported);
+    const writes = this.#latencies.writesFromIndex(this.#writesReported);
     this.#writesReported += writes.length;
     return {
       at: this.#run.state.now,
@@ -179,9 +179,9 @@ export class RunMeter {
       clientWriteP99: client.write.p99,
       clientReadP50: answers.p50,
       clientReadP99: answers.p99,
-      clientWrites: toHistogram(this.#latencies.writesFrom(0)),
-      clientReads: toHistogram(clientLatencies),
-      unavailable: this.#availability.unavailable(),
+      writeHistogram: toHistogram(this.#latencies.writesFromIndex(0)),
+      readHistogram: toHistogram(clientLatencies),
+      unavailableTime: this.#availability.unavailable(),
       leaderChanges: hasLeader(state.config.cluster) ? this.#countSinceStart("leaderChanges") : null,
     };
   }

@@ -40,9 +40,9 @@ export function toHistogram(values: readonly number[]): Histogram {
  */
 export function quantileOfHistograms(histograms: readonly Histogram[], quantile: number): number | null {
   const countByValue = new Map<number, number>();
-  for (const spread of histograms) {
-    for (let offset = 0; offset < spread.length; offset += 2) {
-      const [value = 0, count = 0] = [spread[offset], spread[offset + 1]];
+  for (const histogram of histograms) {
+    for (let offset = 0; offset < histogram.length; offset += 2) {
+      const [value = 0, count = 0] = [histogram[offset], histogram[offset + 1]];
       countByValue.set(value, (countByValue.get(value) ?? 0) + count);
     }
   }

@@ -114,10 +114,10 @@ export interface RunMeasures {
   readonly clientReadP50: number | null;
   readonly clientReadP99: number | null;
   /** Latencies in milliseconds as clients see them, for quantiles over runs: pairs of a rounded value and its count. */
-  readonly clientWrites: readonly number[];
-  readonly clientReads: readonly number[];
+  readonly writeHistogram: readonly number[];
+  readonly readHistogram: readonly number[];
   /** Virtual time without a write quorum. */
-  readonly unavailable: Micros;
+  readonly unavailableTime: Micros;
   /** Number of leader changes; null in a leaderless cluster. */
   readonly leaderChanges: number | null;
 }
@@ -159,7 +159,7 @@ export interface ComparedRun {
   /** The settings that apply at the end of the span. */
   readonly settings: ComparedSettings;
   /** The number of voters (N) at the end of the span. */
-  readonly voters: number;
+  readonly voterCount: number;
   readonly inputs: RunInputs;
   /** The run's hash at the end of the span. */
   readonly runHash: HashText;

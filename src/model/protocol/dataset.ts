@@ -11,7 +11,7 @@ export type RowSample = { readonly first: number } | { readonly every: number };
 export type EmbedderName = "minilm" | "lexical";
 
 /** Import options that cannot be inferred from the file. */
-export interface FileChoices {
+export interface ParseOptions {
   /** Name of the column or field with the ids, and of those with the vectors. */
   readonly idColumn?: string | undefined;
   readonly vectorColumns?: string | undefined;
@@ -31,7 +31,7 @@ export interface FileChoices {
 }
 
 /** Description of a vector file that the user has loaded. Links, files and saved runs contain only this. */
-export interface ImportedDataset extends FileChoices {
+export interface ImportedDataset extends ParseOptions {
   /** The file's name on the user's computer. */
   readonly file: string;
   readonly bytes: number;
@@ -56,7 +56,7 @@ export function isImportedDataset(name: DatasetName): name is ImportedDataset {
 }
 
 /** The embedder for texts that are typed into a run of imported items, if one is known. */
-export function findTextEmbedder(dataset: BuiltInDataset | FileChoices): EmbedderName | undefined {
+export function findTextEmbedder(dataset: BuiltInDataset | ParseOptions): EmbedderName | undefined {
   return typeof dataset === "string" ? undefined : (dataset.embedder ?? dataset.queryEmbedder);
 }
 

@@ -80,7 +80,7 @@ export interface MessageFrame {
   readonly term: Term;
   /** The replica that coordinates the write in this message; only in a leaderless cluster. */
   readonly writer?: ReplicaId | undefined;
-  readonly entries: number;
+  readonly entryCount: number;
   readonly sentAt: Micros;
   readonly deliverAt: Micros;
   /** Time at which the message is lost; undefined if it arrives. A lost message stays in the frame for a while. */
@@ -149,7 +149,7 @@ export interface Leadership {
 export const WORKER_ENDED = "its worker ended";
 
 /** The error that stopped the run: an exception in a replica's worker or in the event loop. */
-export interface Failure {
+export interface RunError {
   readonly replicaId: ReplicaId | undefined;
   readonly at: Micros;
   readonly seed: number;
@@ -242,7 +242,7 @@ export interface Frame {
   /** Virtual seconds per second of real time: the chosen rate, and the mean rate of the last second. */
   readonly playbackRate: number;
   readonly actualRate: number;
-  readonly failure: Failure | undefined;
+  readonly runError: RunError | undefined;
   readonly extent: RunExtent;
   /** Progress of another run that is being computed, while this run is paused; else undefined. */
   readonly loadProgress?: RunLoadProgress | undefined;

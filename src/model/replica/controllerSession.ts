@@ -1,14 +1,14 @@
 /** What a replica knows of its controller. A crash loses all of it. */
 import type { LogIndex, ReplicaId } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
-import type { Assignment, AssignmentRequest, ControllerConfig } from "../protocol/controller/controller.ts";
+import type { AssignmentRequest, ControllerConfig, RoleAssignment } from "../protocol/controller/controller.ts";
 import type { Disk, WaitingWriter } from "../protocol/replication/log.ts";
 
 export interface ControllerSession {
   readonly config: ControllerConfig;
   readonly startedAt: Micros;
   readonly restoredAt: Disk["restoredAt"];
-  assignment: Assignment | undefined;
+  assignment: RoleAssignment | undefined;
   /** When this replica learned of `assignment`. */
   assignedAt: Micros;
   down: readonly ReplicaId[];

@@ -11,12 +11,12 @@ function rebuildTime({ config, id }: MachineState, items: number): Micros {
   return micros(items * (indexSettingsOf(config, id)?.insertTime ?? ZERO));
 }
 
-/** Starts to index `items` items from the beginning. This replaces a rebuild in progress. */
-export function startIndexRebuild(state: MachineState, items: number, at: Micros): void {
-  const time = rebuildTime(state, items);
+/** Starts to index `itemCount` items from the beginning. This replaces a rebuild in progress. */
+export function startIndexRebuild(state: MachineState, itemCount: number, at: Micros): void {
+  const time = rebuildTime(state, itemCount);
   if (time === 0 && state.indexRebuild === undefined) return;
   const isReported = state.indexRebuild?.isReported ?? false;
-  state.indexRebuild = { progress: { startedAt: at, readyAt: addTime(at, time), items }, isReported };
+  state.indexRebuild = { progress: { startedAt: at, readyAt: addTime(at, time), itemCount }, isReported };
 }
 
 /** Adds one item to the rebuild in progress, or starts a rebuild with that item. */
@@ -25,8 +25,12 @@ export function extendIndexRebuild(state: MachineState, at: Micros): void {
     startIndexRebuild(state, 1, at);
     return;
   }
-  const { startedAt, readyAt, items } = state.indexRebuild.progress;
-  state.indexRebuild.progress = { startedAt, readyAt: addTime(readyAt, rebuildTime(state, 1)), items: items + 1 };
+  const { startedAt, readyAt, itemCount } = state.indexRebuild.progress;
+  state.indexRebuild.progress = {
+    startedAt,
+    readyAt: addTime(readyAt, rebuildTime(state, 1)),
+    itemCount: itemCount + 1,
+  };
 }
 
 /** Called after a change of settings. The rebuild ends at once if the replica no longer has an index. */
@@ -38,10 +42,10 @@ export function cancelUnneededRebuild({ indexRebuild, config, id }: MachineState
 
 /** The rebuild after the replica's faults have changed at time `at`. It stands still during a pause. */
 export function applyPause(progress: IndexRebuild, isPaused: boolean, at: Micros): IndexRebuild {
-  const { startedAt, readyAt, items, pausedAt = at } = progress;
-  if (isPaused) return { startedAt, readyAt, items, pausedAt };
+  const { startedAt, readyAt, itemCount, pausedAt = at } = progress;
+  if (isPaused) return { startedAt, readyAt, itemCount, pausedAt };
   const pause = timeBetween(pausedAt, at);
-  return { startedAt: addTime(startedAt, pause), readyAt: addTime(readyAt, pause), items };
+  return { startedAt: addTime(startedAt, pause), readyAt: addTime(readyAt, pause), itemCount };
 }
 
 /** The timer fires twice: to report the start of the rebuild, and to end it. */
@@ -58,5 +62,5 @@ export function handleIndexTimer(state: MachineState): readonly Effect[] {
   }
   state.indexRebuild = undefined;
   const isComplete = indexRebuild.isCancelled !== true;
-  return [{ kind: "report", event: { kind: "indexRebuildEnded", items: indexRebuild.progress.items, isComplete } }];
+  return [{ kind: "report", event: { kind: "indexRebuildEnded", items: indexRebuild.progress.itemCount, isComplete } }];
 }

@@ -18,7 +18,7 @@ import type { Item, ItemPayload, Stamp } from "../protocol/item.ts";
 import { isWrite } from "../protocol/item.ts";
 import type { Entry, Snapshot } from "../protocol/replication/log.ts";
 import { updateMatrix } from "../vector/exactSearch.ts";
-import { type Journal, recordInJournal } from "../vector/hnswInsertionLog.ts";
+import { type InsertionLog, recordInsertion } from "../vector/hnswInsertionLog.ts";
 import { versionOf } from "./log.ts";
 
 /** The item that an applied entry replaced, if there was one. `id` is undefined for a no-op. */
@@ -35,7 +35,7 @@ export interface ItemStore {
   /** One record for each entry applied since the snapshot, the newest last. */
   readonly undo: UndoRecord[];
   /** The insertions from which the approximate index is built; undefined if this replica searches exactly. */
-  journal?: Journal | undefined;
+  insertionLog?: InsertionLog | undefined;
 }
 
 const payloadDigests = new WeakMap<ItemPayload, HashState>();
@@ -111,7 +111,7 @@ export function replaceItem(store: ItemStore, id: string, next: Item | undefined
     addHash(store.digest, itemDigest(next));
   }
   updateMatrix(store, id, next);
-  if (store.journal !== undefined) recordInJournal(store.journal, next, store.items);
+  if (store.insertionLog !== undefined) recordInsertion(store.insertionLog, next, store.items);
   return previous;
 }
 

@@ -19,7 +19,7 @@ export function lastLogTerm(log: Log): Term {
 }
 
 /** Term and index of the last entry, which decide which of two logs is more up to date (Raft section 5.4.1). */
-export function logEnd(log: Log): Version {
+export function lastLogVersion(log: Log): Version {
   return { term: lastLogTerm(log), logIndex: lastLogIndex(log) };
 }
 

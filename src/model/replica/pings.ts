@@ -4,7 +4,7 @@ import { addTime, minTime } from "../../base/units.ts";
 import type { AssignmentRequest } from "../protocol/controller/controller.ts";
 import { BLANK_SNAPSHOT_INDEX } from "../protocol/replication/log.ts";
 import type { ControllerSession } from "./controllerSession.ts";
-import { logEnd } from "./log.ts";
+import { lastLogVersion } from "./log.ts";
 import { ownDuration, type ReplicaState } from "./state.ts";
 import { type StepContext, send } from "./stepContext.ts";
 
@@ -27,7 +27,7 @@ export function sendPing(context: StepContext, session: ControllerSession): void
     isLeader: state.role === "leader",
     isEmpty: isEmpty(state),
     restoredAt: session.restoredAt,
-    logEnd: logEnd(state.log),
+    logEnd: lastLogVersion(state.log),
     knownVersion: session.assignment?.version ?? 0,
     request: session.request,
     ...(session.vouchedAt !== undefined && { vouchedAt: session.vouchedAt }),

@@ -8,7 +8,7 @@ import type { IndexProgress, IndexSize, SearchPath } from "../protocol/search/in
 import { approximateNearest, type IndexedItems, indexCounts, stepsOfSearch } from "../vector/approximateSearch.ts";
 import { findNearest } from "../vector/exactSearch.ts";
 import { extendGraph, graphOwner, missingInsertions } from "../vector/hnswCache.ts";
-import { createJournal, type Journal, rewriteJournal } from "../vector/hnswInsertionLog.ts";
+import { createInsertionLog, type InsertionLog, rewriteInsertions } from "../vector/hnswInsertionLog.ts";
 import type { ScoredItem } from "../vector/topK.ts";
 import type { ItemStore } from "./itemStore.ts";
 
@@ -29,21 +29,21 @@ export function searchedStoreOf({ store, refresh }: Searcher): ItemStore {
 /** A journal made in advance, so that the index can be built before it is switched on. It is not part of any state. */
 interface Plan {
   readonly from: RngState;
-  readonly journal: Journal;
+  readonly insertionLog: InsertionLog;
 }
 
 const plans = new WeakMap<ItemStore, Plan>();
 
 /** The journal with which `store` would begin if its index was switched on now. */
-function plannedJournal(store: ItemStore, rng: RngState): Journal {
+function plannedInsertions(store: ItemStore, rng: RngState): InsertionLog {
   const cached = plans.get(store);
-  if (cached !== undefined && isCurrent(cached, store, rng)) return cached.journal;
-  const plan = { from: { ...rng }, journal: createJournal(store.items.values(), rng) };
+  if (cached !== undefined && isCurrent(cached, store, rng)) return cached.insertionLog;
+  const plan = { from: { ...rng }, insertionLog: createInsertionLog(store.items.values(), rng) };
   plans.set(store, plan);
-  return plan.journal;
+  return plan.insertionLog;
 }
 
-function isCurrent({ from, journal: { insertions } }: Plan, { items }: ItemStore, { a, b, c }: RngState): boolean {
+function isCurrent({ from, insertionLog: { insertions } }: Plan, { items }: ItemStore, { a, b, c }: RngState): boolean {
   if (from.a !== a || from.b !== b || from.c !== c || insertions.length !== items.size) return false;
   return insertions.every(({ item }) => items.get(item.id) === item);
 }
@@ -53,31 +53,31 @@ export function applyIndexSetting(searcher: Searcher): void {
   const { config, id } = searcher;
   const store = searchedStoreOf(searcher);
   const isIndexEnabled = indexSettingsOf(config, id) !== undefined;
-  if (isIndexEnabled && store.journal === undefined) {
-    const { insertions, rng } = plannedJournal(store, searcher.rng);
+  if (isIndexEnabled && store.insertionLog === undefined) {
+    const { insertions, rng } = plannedInsertions(store, searcher.rng);
     plans.delete(store);
-    store.journal = { insertions: insertions.slice(), rng: { ...rng } };
-  } else if (!isIndexEnabled && store.journal !== undefined) store.journal = undefined;
+    store.insertionLog = { insertions: insertions.slice(), rng: { ...rng } };
+  } else if (!isIndexEnabled && store.insertionLog !== undefined) store.insertionLog = undefined;
 }
 
 /**
  * Moves the journal of a replaced store to the new `store`. It records the new items' insertions, and its random
  * stream continues.
  */
-export function inheritJournal(store: ItemStore, { journal }: ItemStore): void {
-  if (journal === undefined) return;
-  rewriteJournal(journal, store.items);
-  store.journal = journal;
+export function inheritInsertions(store: ItemStore, { insertionLog }: ItemStore): void {
+  if (insertionLog === undefined) return;
+  rewriteInsertions(insertionLog, store.items);
+  store.insertionLog = insertionLog;
 }
 
 /** The index that searches use now; undefined if they are exact. */
 function indexedOf(searcher: Searcher): IndexedItems | undefined {
   const { config, id, indexRebuild } = searcher;
-  const { journal, items } = searchedStoreOf(searcher);
+  const { insertionLog, items } = searchedStoreOf(searcher);
   const index = usableIndexOf(config, id, indexRebuild !== undefined);
-  return index === undefined || journal === undefined
+  return index === undefined || insertionLog === undefined
     ? undefined
-    : { journal, index, items, graphOwner: graphOwner(id, config.shard) };
+    : { insertionLog, index, items, graphCacheKey: graphOwner(id, config.shard) };
 }
 
 /** The `k` items of the store nearest to `query`, without any index. */
@@ -107,16 +107,16 @@ export function measureIndexSize(searcher: Searcher): IndexSize | undefined {
 
 const NO_PROGRESS_NEEDED: IndexProgress = { done: 0, total: 0 };
 
-function progressOf(journal: Journal, index: SearchIndexConfig): IndexProgress {
-  const total = journal.insertions.length;
-  return { done: total - missingInsertions(journal, index), total };
+function progressOf(insertionLog: InsertionLog, index: SearchIndexConfig): IndexProgress {
+  const total = insertionLog.insertions.length;
+  return { done: total - missingInsertions(insertionLog, index), total };
 }
 
 /** The number of insertions that this thread's copy of the index already has, and the number of all. */
 export function indexProgress(searcher: Searcher): IndexProgress {
-  const { journal } = searchedStoreOf(searcher);
+  const { insertionLog } = searchedStoreOf(searcher);
   const index = indexSettingsOf(searcher.config, searcher.id);
-  return index === undefined || journal === undefined ? NO_PROGRESS_NEEDED : progressOf(journal, index);
+  return index === undefined || insertionLog === undefined ? NO_PROGRESS_NEEDED : progressOf(insertionLog, index);
 }
 
 /**
@@ -128,7 +128,7 @@ export function advanceIndex(searcher: Searcher, limit: number, upcomingConfig?:
   const store = searchedStoreOf(searcher);
   const index = indexSettingsOf({ searchIndex: upcomingConfig ?? config.searchIndex }, id);
   if (index === undefined) return NO_PROGRESS_NEEDED;
-  const journal = store.journal ?? plannedJournal(store, searcher.rng);
-  extendGraph(journal, index, limit, graphOwner(id, config.shard));
-  return progressOf(journal, index);
+  const insertionLog = store.insertionLog ?? plannedInsertions(store, searcher.rng);
+  extendGraph(insertionLog, index, limit, graphOwner(id, config.shard));
+  return progressOf(insertionLog, index);
 }

@@ -5,7 +5,7 @@ import { type Address, isReplica, nameOf } from "../../base/ids.ts";
 import { toMillis, toSeconds, ZERO } from "../../base/units.ts";
 import { committedMembers, groupRequestsByAction, membershipOf } from "../cluster/membership.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import type { Member } from "../cluster/world.ts";
+import type { ReplicaRecord } from "../cluster/world.ts";
 import { countRecoveredWrites } from "../observers/backups/discardedWrites.ts";
 import type { AssignmentMeter } from "../observers/controller/assignmentMeter.ts";
 import { monitorOf } from "../observers/monitor.ts";
@@ -61,23 +61,23 @@ function verdictReport(state: ClusterState, verdict: Verdict, readCount: number,
 
 function replicaReport(
   state: ClusterState,
-  leader: Member | undefined,
-  member: Member,
+  leader: ReplicaRecord | undefined,
+  replica: ReplicaRecord,
   ownWrites: OwnWriteCounter,
 ): ReplicaReport {
-  const { status } = member;
+  const { status } = replica;
   return {
-    alive: member.alive,
-    ...(state.group && { membership: membershipOf(state, member.id) }),
+    alive: replica.alive,
+    ...(state.group && { membership: membershipOf(state, replica.id) }),
     role: status.role,
     term: status.currentTerm,
     commitIndex: status.commitIndex,
     lastApplied: status.lastApplied,
     vectors: status.vectorCount,
     digest: hashText(status.digest),
-    lagSeconds: toSeconds(lagOf(state, leader, member).lag),
-    queueDepth: queueDepthOf(leader, member),
-    ownWritesFound: ownWrites.foundAt(member.id),
+    lagSeconds: toSeconds(lagOf(state, leader, replica).lag),
+    queueDepth: queueDepthOf(leader, replica),
+    ownWritesFound: ownWrites.foundAt(replica.id),
   };
 }
 
@@ -116,7 +116,7 @@ function controllerReport({ controller, config }: ClusterState, meter: Assignmen
 
 /** The report on a cluster in its current state. `measured` has the measurements of the whole run. */
 export function buildClusterReport(state: ClusterState, measured: RunMeasurements): Report {
-  const { counters, members, backups } = state;
+  const { counters, replicas, backups } = state;
   const monitor = monitorOf(state);
   const { lastLeader } = monitor;
   const losses = computeLosses(state, monitor);
@@ -130,7 +130,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     virtualSeconds: toSeconds(state.now),
     wallSeconds: measured.wallSeconds,
     events: counters.eventsProcessed,
-    term: Math.max(...members.map((member) => member.disk.currentTerm)),
+    term: Math.max(...replicas.map((replica) => replica.disk.currentTerm)),
     leaderChanges: counters.leaderChanges,
     // In whole milliseconds: a run over channels notices the end of an outage a microsecond later.
     unavailableSeconds: Math.round(toMillis(measured.availability.unavailable())) / 1_000,
@@ -162,7 +162,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
         ]),
     ),
     replicas: Object.fromEntries(
-      members.map((member) => [nameOf(member.id), replicaReport(state, leader, member, measured.ownWrites)]),
+      replicas.map((replica) => [nameOf(replica.id), replicaReport(state, leader, replica, measured.ownWrites)]),
     ),
     ...membersReport(state),
     ...controllerReport(state, measured.assignments),
@@ -170,7 +170,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     ...(backups && {
       backups: {
         taken: backups.takenCount,
-        restores: backups.restores,
+        restores: backups.restoreCount,
         discardedWrites: monitor.discarded.count,
         recoveredWrites: countRecoveredWrites(monitor.discarded),
       },

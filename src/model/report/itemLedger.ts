@@ -58,7 +58,7 @@ export class ItemLedger {
   /** The shard must have had no event yet. */
   constructor(state: ClusterState) {
     this.#state = state;
-    for (const { id, version } of assertDefined(state.members[0], "a replica").disk.snapshot.items)
+    for (const { id, version } of assertDefined(state.replicas[0], "a replica").disk.snapshot.items)
       this.#addItem(id, version);
     addObserver(state, {
       client: (_, { at, effects }) => {

@@ -45,12 +45,12 @@ export function evaluatePuzzle(
   );
   const ruleViolation = findRuleViolation(inputs, rules);
   const isReached = meetsGoal(readings.at(-1));
-  const moves = movesIn(inputs).length;
-  const mayBeLate = !isReached && moves > 0 && isOverloadPuzzle(rules);
+  const moveCount = movesIn(inputs).length;
+  const mayBeLate = !isReached && moveCount > 0 && isOverloadPuzzle(rules);
   const extraTimeNeeded = mayBeLate ? findLateRecovery(run, until, (at) => meetsGoal(readAt(at))) : undefined;
   return {
     readings,
-    moves,
+    moveCount,
     ruleViolation,
     isSolved: isReached && ruleViolation === undefined,
     extraTimeNeeded,

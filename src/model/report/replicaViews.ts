@@ -4,7 +4,7 @@
  */
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { ClusterView } from "../cluster/observer.ts";
-import type { Member } from "../cluster/world.ts";
+import type { ReplicaRecord } from "../cluster/world.ts";
 import type { Configuration } from "../protocol/membership/membership.ts";
 import type { Disk, DiskChange } from "../protocol/replication/log.ts";
 import type { StepRecord } from "../protocol/replication/replicaWork.ts";
@@ -44,15 +44,15 @@ export class ReplicaViews {
 
   constructor(state: ClusterView) {
     this.#state = state;
-    this.#views = state.members.map(({ incarnation, status: { role, commitIndex } }) => {
+    this.#views = state.replicas.map(({ incarnation, status: { role, commitIndex } }) => {
       return { incarnation, isLeader: role === "leader", commitIndex, configurations: undefined };
     });
   }
 
   recordStep(id: ReplicaId, { observed, effects }: StepRecord): StepChange {
-    const member = this.#state.members[slotOf(id)];
-    if (member === undefined) return "nothing";
-    const view = this.#viewOf(member);
+    const replica = this.#state.replicas[slotOf(id)];
+    if (replica === undefined) return "nothing";
+    const view = this.#viewOf(replica);
     const wasLeader = view.isLeader;
     let hasNewData = view.commitIndex !== observed.commitIndex;
     view.isLeader = observed.role === "leader";
@@ -67,8 +67,8 @@ export class ReplicaViews {
     return hasNewData ? "data" : "nothing";
   }
 
-  isLeader(member: Member): boolean {
-    return member.alive && this.#viewOf(member).isLeader;
+  isLeader(replica: ReplicaRecord): boolean {
+    return replica.alive && this.#viewOf(replica).isLeader;
   }
 
   /**
@@ -76,10 +76,10 @@ export class ReplicaViews {
    * there is no leader, the strongest candidate.
    */
   findLeadingKnowledge(): MembershipKnowledge {
-    const { members, config, group } = this.#state;
-    let leader: Member | undefined;
-    for (const member of members) {
-      if (member.alive && (leader === undefined || this.#isAhead(member, leader))) leader = member;
+    const { replicas, config, group } = this.#state;
+    let leader: ReplicaRecord | undefined;
+    for (const replica of replicas) {
+      if (replica.alive && (leader === undefined || this.#isAhead(replica, leader))) leader = replica;
     }
     if (leader === undefined || group === undefined) {
       return { config: config.cluster, configurations: [], commitIndex: 0, committedConfiguration: undefined };
@@ -95,11 +95,11 @@ export class ReplicaViews {
     };
   }
 
-  #isAhead(a: Member, b: Member): boolean {
+  #isAhead(a: ReplicaRecord, b: ReplicaRecord): boolean {
     return (compareLogEnds(a.disk, b.disk) || this.#viewOf(a).commitIndex - this.#viewOf(b).commitIndex) > 0;
   }
 
-  #viewOf({ id, incarnation }: Member): ReplicaView {
+  #viewOf({ id, incarnation }: ReplicaRecord): ReplicaView {
     const cached = this.#views[slotOf(id)];
     if (cached?.incarnation === incarnation) return cached;
     const initialView = { incarnation, isLeader: false, commitIndex: 0, configurations: undefined };

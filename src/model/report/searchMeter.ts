@@ -32,7 +32,7 @@ function recordSearches(run: Run): readonly SearchRecord[] {
     const { onAnswer } = run.sharded;
     run.sharded.onAnswer = (answer) => {
       onAnswer?.(answer);
-      const { client, askedAt: startedAt, endedAt, outcome } = answer;
+      const { client, startedAt, endedAt, outcome } = answer;
       searches.push({ client: nameOf(client), startedAt, endedAt, isComplete: outcome === "whole" });
     };
   } else

@@ -89,8 +89,8 @@ export class ShardProber {
     if (replica.role === "peer") return undefined;
     if (replica.role !== "leader")
       return reachableReplicas.some(({ role }) => role === "leader") ? undefined : "awaitsLeader";
-    const { members } = this.#cluster.state;
-    const isReplaced = members.some(
+    const { replicas } = this.#cluster.state;
+    const isReplaced = replicas.some(
       ({ status }) => status.role === "leader" && status.currentTerm > replica.currentTerm,
     );
     return isReplaced ? "formerLeader" : undefined;

@@ -2,7 +2,7 @@
 import { assertDefined } from "../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { type Micros, timeBetween, toMillis, toSeconds, ZERO } from "../../base/units.ts";
-import { memberOf } from "../cluster/applyEffects.ts";
+import { replicaRecordOf } from "../cluster/applyEffects.ts";
 import type { Observer } from "../observers/combineObservers.ts";
 import type { AvailabilityMeter } from "../observers/requests/availability.ts";
 import { RunLatencies } from "../observers/requests/latencies.ts";
@@ -55,14 +55,14 @@ export class ShardedCounts {
   empty = 0;
 
   record(answer: MergedAnswer): void {
-    const { outcome, neighbours, missing = [], recall, askedAt, endedAt } = answer;
+    const { outcome, neighbours, missing = [], recall, startedAt, endedAt } = answer;
     this.answers[outcome] += 1;
     countPartialAnswer(this.partialByClient, answer);
     if (outcome === "skipped") return;
     if (neighbours.length === 0) this.empty += 1;
     if (outcome === "none") return;
     this.#readSum += shareOfItemsSearched(answer);
-    this.latencies.push(timeBetween(askedAt, endedAt));
+    this.latencies.push(timeBetween(startedAt, endedAt));
     if (
       neighbours.some(({ fault }) => fault !== undefined) ||
       missing.some(({ why }) => why === "missing" || why === "unsearchable")
@@ -89,7 +89,7 @@ export class ShardedCounts {
   recordMove({ stage, shard, replica }: MoveEvent, { clusters }: ShardedCluster): void {
     this.moves[stage] += 1;
     if (stage === "arrived")
-      this.moves.bytes += bytesOfDisk(memberOf(assertDefined(clusters[shard], "a shard"), replica).disk);
+      this.moves.bytes += bytesOfDisk(replicaRecordOf(assertDefined(clusters[shard], "a shard"), replica).disk);
   }
 
   recordRebuild({ stage, shard, replica, bytes, begunAt, at }: RebuildEvent): void {
@@ -105,7 +105,7 @@ export class ShardedCounts {
    * Mean share of the sharded cluster's items, from 0 to 1, in the shards that a search asked; null if none was
    * answered.
    */
-  get read(): number | null {
+  get searchedShare(): number | null {
     const { whole, partial } = this.answers;
     const answeredCount = whole + partial;
     return answeredCount === 0 ? null : this.#readSum / answeredCount;
@@ -251,7 +251,7 @@ export function buildShardedReport(
       partialByClient: Object.fromEntries(
         Object.keys(clients.byClient).map((name) => [name, counts.partialByClient[name] ?? 0]),
       ),
-      read: counts.read,
+      read: counts.searchedShare,
       lacked: counts.lacked,
     },
     moves: counts.moves,
@@ -277,9 +277,9 @@ function mergeByShard<Value>(
 function machinesOf({ clusters, state: { now, table, machines } }: ShardedCluster): NonNullable<Report["machines"]> {
   return Object.fromEntries(
     machines.map(({ id: machine, isUp, processor }) => {
-      const members = clusters.flatMap(({ members: shardMembers }, shard) => {
-        const member = shardMembers[machinesOfShard(table, shard).indexOf(machine)];
-        return member === undefined ? [] : [{ member, name: `${shardName(shard)}.${nameOf(member.id)}` }];
+      const members = clusters.flatMap(({ replicas: shardReplicas }, shard) => {
+        const replica = shardReplicas[machinesOfShard(table, shard).indexOf(machine)];
+        return replica === undefined ? [] : [{ member: replica, name: `${shardName(shard)}.${nameOf(replica.id)}` }];
       });
       const leaders = members.filter(({ member }) => member.alive && member.status.role === "leader");
       const report = {

@@ -1,7 +1,7 @@
 /** Measures the virtual time in which at least two live replicas act as leader. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { addTime, type Micros, timeBetween, ZERO } from "../../base/units.ts";
-import { memberOf } from "../cluster/applyEffects.ts";
+import { replicaRecordOf } from "../cluster/applyEffects.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Observer } from "../observers/combineObservers.ts";
 
@@ -20,7 +20,7 @@ export class SplitBrainTimer {
 
   constructor(state: ClusterState) {
     this.#state = state;
-    for (const { id, status, incarnation } of state.members) {
+    for (const { id, status, incarnation } of state.replicas) {
       if (status.role === "leader") this.#leaderIncarnations.set(id, incarnation);
     }
   }
@@ -34,7 +34,7 @@ export class SplitBrainTimer {
       this.#update();
       this.#changedAt = event.at;
       if (event.source !== "replica") return;
-      const { id, incarnation } = memberOf(this.#state, event.replicaId);
+      const { id, incarnation } = replicaRecordOf(this.#state, event.replicaId);
       if (kind === "becameLeader") this.#leaderIncarnations.set(id, incarnation);
       else this.#leaderIncarnations.delete(id);
     },
@@ -54,8 +54,8 @@ export class SplitBrainTimer {
     if (at === undefined) return;
     this.#changedAt = undefined;
     this.#completedDuration = this.#timeUntil(at);
-    const leaders = this.#state.members.filter(
-      (member) => member.alive && this.#leaderIncarnations.get(member.id) === member.incarnation,
+    const leaders = this.#state.replicas.filter(
+      (replica) => replica.alive && this.#leaderIncarnations.get(replica.id) === replica.incarnation,
     );
     this.#splitSince = leaders.length > 1 ? at : undefined;
   }

@@ -1,7 +1,7 @@
 /** Tracks the replicas that have lost their data, by a wipe or by discarding a damaged log, until they have caught up. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterView } from "../cluster/observer.ts";
-import type { Member } from "../cluster/world.ts";
+import type { ReplicaRecord } from "../cluster/world.ts";
 import { isInitialItem } from "../observers/leaderless/leaderlessTruth.ts";
 import type { Disk } from "../protocol/replication/log.ts";
 import { lastLogIndex } from "../replica/log.ts";
@@ -44,33 +44,35 @@ export class WipedReplicaTracker {
   }
 
   begin(id: ReplicaId): void {
-    const items = [...new Set(this.#state.members.flatMap(({ disk }) => listItems(disk)))];
+    const items = [...new Set(this.#state.replicas.flatMap(({ disk }) => listItems(disk)))];
     this.#targets.set(id, { commitIndex: this.#views.highestCommitIndex, items });
   }
 
   /** Forgets the replicas that have caught up, and returns true if there were any. */
   finishCaughtUp(): boolean {
     if (!this.isActive) return false;
-    const recoveredMembers = this.#state.members.filter((member) => {
-      const target = this.#targets.get(member.id);
+    const recoveredReplicas = this.#state.replicas.filter((replica) => {
+      const target = this.#targets.get(replica.id);
       if (target === undefined) return false;
-      return member.disk.leaderlessDisk === undefined ? this.#hasLog(member, target) : this.#hasItems(member, target);
+      return replica.disk.leaderlessDisk === undefined
+        ? this.#hasLog(replica, target)
+        : this.#hasItems(replica, target);
     });
-    for (const { id } of recoveredMembers) this.#targets.delete(id);
-    return recoveredMembers.length > 0;
+    for (const { id } of recoveredReplicas) this.#targets.delete(id);
+    return recoveredReplicas.length > 0;
   }
 
-  #hasLog({ disk }: Member, { commitIndex }: RefillTarget): boolean {
+  #hasLog({ disk }: ReplicaRecord, { commitIndex }: RefillTarget): boolean {
     if (disk.quarantinedUntil !== undefined) return false;
     if (lastLogIndex(disk) >= commitIndex) return true;
     // If committed entries were lost, the leader's log is all there is to catch up with.
-    return this.#state.members.some(
-      (member) => this.#views.isLeader(member) && compareLogEnds(member.disk, disk) === 0,
+    return this.#state.replicas.some(
+      (replica) => this.#views.isLeader(replica) && compareLogEnds(replica.disk, disk) === 0,
     );
   }
 
-  #hasItems({ disk }: Member, target: RefillTarget): boolean {
-    const sources = this.#state.members.filter(({ id }) => !this.has(id));
+  #hasItems({ disk }: ReplicaRecord, target: RefillTarget): boolean {
+    const sources = this.#state.replicas.filter(({ id }) => !this.has(id));
     if (sources.length === 0) return false;
     const isMissing = (id: string) => !holdsItem(disk, id) && sources.some((source) => holdsItem(source.disk, id));
     if (target.missing === undefined || !isMissing(target.missing)) target.missing = target.items.find(isMissing);

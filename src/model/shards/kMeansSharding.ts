@@ -6,7 +6,7 @@
  */
 import { assertDefined } from "../../base/assert.ts";
 import { getCacheFor, type LruCache } from "../../base/lruCache.ts";
-import { nextBelow, nextFraction, type RngState, rngStream, Stream } from "../../base/rng.ts";
+import { nextFraction, type RngState, randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import type { CatalogueItem } from "../client/workload.ts";
 
 /** The centre of a shard's items, as a vector of unit length. */
@@ -57,7 +57,7 @@ export function shardsByDistance(centres: readonly Centre[], vector: Vector): re
 
 /** The centres with which k-means starts: random items, with preference for those far from earlier centres. */
 function seedCentroids(rows: readonly Vector[], count: number, rng: RngState): readonly Centre[] {
-  const centres = [Float64Array.from(assertDefined(rows[nextBelow(rng, rows.length)], "a row"))];
+  const centres = [Float64Array.from(assertDefined(rows[randomIntBelow(rng, rows.length)], "a row"))];
   const distances = rows.map(() => Number.POSITIVE_INFINITY);
   while (centres.length < count) {
     const last = assertDefined(centres.at(-1), "a centre");
@@ -109,7 +109,7 @@ function sampleRows(rows: readonly Vector[], rng: RngState): readonly Vector[] {
   if (rows.length <= maxRows) return rows;
   const shuffled = [...rows];
   for (let index = 0; index < maxRows; index += 1) {
-    const swapIndex = index + nextBelow(rng, shuffled.length - index);
+    const swapIndex = index + randomIntBelow(rng, shuffled.length - index);
     [shuffled[index], shuffled[swapIndex]] = [
       assertDefined(shuffled[swapIndex], "a row"),
       assertDefined(shuffled[index], "a row"),
@@ -122,7 +122,7 @@ function runKMeans(catalogue: readonly CatalogueItem[], count: number, seed: num
   const firstVersions = catalogue.flatMap(({ id, drafts: [first] }) =>
     first === undefined ? [] : [{ id, values: first.embedding.values }],
   );
-  const rng = rngStream(seed, Stream.nearness);
+  const rng = rngStream(seed, StreamKind.nearness);
   const rows = sampleRows(
     firstVersions.map(({ values }) => values),
     rng,

@@ -3,7 +3,7 @@
  * result depends only on the run's state, so a replay finds the same machine.
  */
 import { slotOf } from "../../base/ids.ts";
-import { nextBelow } from "../../base/rng.ts";
+import { randomIntBelow } from "../../base/rng.ts";
 import { liveLeader } from "../cluster/world.ts";
 import type { Command, SelectorCommand } from "../protocol/commands.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config/config.ts";
@@ -47,7 +47,9 @@ function pickRandomMachine(
   isOpen: CommandPredicate,
 ): MachineId | undefined {
   const validTargets = state.machines.filter(({ id }) => isOpen({ ...action, replicaId: id }));
-  return validTargets.length === 0 ? undefined : validTargets[nextBelow(state.selectors.rng, validTargets.length)]?.id;
+  return validTargets.length === 0
+    ? undefined
+    : validTargets[randomIntBelow(state.selectors.rng, validTargets.length)]?.id;
 }
 
 /** For each shard, the machine on which its leader runs; undefined if the shard has no leader. */

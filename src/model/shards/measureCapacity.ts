@@ -68,7 +68,7 @@ function measureWriteThroughput(config: RunConfig, dataset: DatasetContent, size
 function measureSearchLatency(config: RunConfig, dataset: DatasetContent, size: ShardedClusterSize): number {
   const run = new ShardedRun(createBenchmarkConfig(config, size, { searchesPerSecond: 2 }), dataset);
   const latencies: number[] = [];
-  run.sharded.onAnswer = ({ askedAt, endedAt }) => latencies.push(toMillis(timeBetween(askedAt, endedAt)));
+  run.sharded.onAnswer = ({ startedAt, endedAt }) => latencies.push(toMillis(timeBetween(startedAt, endedAt)));
   run.runUntil(micros(END * 4));
   run.sharded.settle();
   return summarizeLatencies(latencies).p50 ?? 0;

@@ -1,7 +1,7 @@
 /** Random faults in a sharded cluster. Each hits a machine or a zone, except that a single replica rejects writes. */
 import { assertDefined } from "../../base/assert.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import { nextBelow } from "../../base/rng.ts";
+import { randomIntBelow } from "../../base/rng.ts";
 import { addTime, type Micros, minTime, NEVER } from "../../base/units.ts";
 import { resolveFaultEnd } from "../cluster/activeFaults.ts";
 import { recoveryCommandFor } from "../cluster/faults.ts";
@@ -25,8 +25,8 @@ function listTargets({ state, clusters }: ShardedWorld, { fault, byZone }: Rando
     return { command, shard, recovery: recoveryCommandFor(command) };
   };
   if (FAULTS[fault.kind].target === "replica")
-    return clusters.flatMap(({ members }, shard) =>
-      members.filter(({ alive }) => alive).map(({ id }) => [faultOn(id, shard)]),
+    return clusters.flatMap(({ replicas }, shard) =>
+      replicas.filter(({ alive }) => alive).map(({ id }) => [faultOn(id, shard)]),
     );
   if (!byZone) return state.machines.filter(({ isUp }) => isUp).map(({ id }) => [faultOn(id)]);
   return (state.config.shards.zones ?? []).map((zone) => {
@@ -50,7 +50,7 @@ function drawTarget(sharded: ShardedWorld, plan: RandomFaultPlan): void {
   randomFaults.faultCount += 1;
   const pending = [...randomFaults.pending];
   for (const { command, recovery, shard } of assertDefined(
-    targets[nextBelow(selectors.rng, targets.length)],
+    targets[randomIntBelow(selectors.rng, targets.length)],
     "a target",
   )) {
     randomFaults.lastFault -= 1;

@@ -30,7 +30,7 @@ export function applyToMachines(
   const { state } = sharded;
   if (command.kind === "addMachine") {
     admitMachine(state);
-    state.healing.joinedAt.set(replicaId(state.lastMachine), state.now);
+    state.repair.joinedAt.set(replicaId(state.lastMachine), state.now);
     return planRebalancing(sharded);
   }
   if (command.kind === "removeMachine") {
@@ -42,7 +42,7 @@ export function applyToMachines(
   // Only a change in which machines can reach each other changes which moves are possible.
   if (!hasEffect(command, "stop", "start", "disconnect", "reconnect")) return [];
   // Poll now, so that a removed replica shuts down before it can send anything over a healed link.
-  if (state.healing.nextAt < NEVER) state.healing.nextAt = state.now;
+  if (state.repair.nextAt < NEVER) state.repair.nextAt = state.now;
   const failedMachine = command.kind === "crash" || command.kind === "wipe" ? command.replicaId : undefined;
   const interruptedMoves = state.moves.filter(({ from, to }) => from === failedMachine || to === failedMachine);
   const lifecycleRequests = interruptedMoves.flatMap((move) => cancelMove(sharded, move, move.to === failedMachine));

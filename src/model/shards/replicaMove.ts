@@ -7,7 +7,7 @@
 import { assertDefined } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
-import { nextUint32, rngStream, Stream } from "../../base/rng.ts";
+import { nextUint32, rngStream, StreamKind } from "../../base/rng.ts";
 import {
   addTime,
   type Micros,
@@ -20,7 +20,7 @@ import {
   timeBetween,
 } from "../../base/units.ts";
 import { executeCommand } from "../cluster/applyCommand.ts";
-import { dropPartitionedMessages, memberOf } from "../cluster/applyEffects.ts";
+import { dropPartitionedMessages, replicaRecordOf } from "../cluster/applyEffects.ts";
 import { lacksController } from "../cluster/controllerFacts.ts";
 import { beginLying, flushDisk } from "../cluster/disk.ts";
 import { scheduleCommand } from "../cluster/faultExpiry.ts";
@@ -68,8 +68,8 @@ export function beginMove(sharded: ShardedWorld, route: Pick<ReplicaMove, "shard
   const { shard, replica, from, to } = route;
   state.movesBegun += 1;
   // Each move has its own random streams.
-  const seed = nextUint32(rngStream(state.config.seed, Stream.move, state.movesBegun));
-  const bytes = bytesOfDisk(memberOf(assertDefined(clusters[shard], "a shard"), replica).disk);
+  const seed = nextUint32(rngStream(state.config.seed, StreamKind.move, state.movesBegun));
+  const bytes = bytesOfDisk(replicaRecordOf(assertDefined(clusters[shard], "a shard"), replica).disk);
   const move: Move = {
     ...{ shard, replica, from, to },
     phase: "copies",
@@ -115,7 +115,7 @@ export function continueMove(sharded: ShardedWorld, move: Move): readonly Lifecy
     return scheduleCheck(state, move);
   }
   // A shard's only replica cannot transfer leadership, and has nobody to wait for.
-  if (cluster.members.length > 1) {
+  if (cluster.replicas.length > 1) {
     if (liveLeader(cluster)?.id === move.replica) {
       move.phase = "handsOver";
       handOver(sharded, cluster, move);
@@ -132,8 +132,8 @@ export function continueMove(sharded: ShardedWorld, move: Move): readonly Lifecy
   return stopForMove(state, cluster, move);
 }
 
-function votersIn(cluster: ClusterState): ClusterState["members"] {
-  return cluster.members.filter(({ id }) => membershipOf(cluster, id) === "voter");
+function votersIn(cluster: ClusterState): ClusterState["replicas"] {
+  return cluster.replicas.filter(({ id }) => membershipOf(cluster, id) === "voter");
 }
 
 function canTransfer(state: ShardedState, { from, to }: Move): boolean {
@@ -211,7 +211,7 @@ function sendChunk({ now, config }: ShardedState, move: Move, bytes: number): re
 function handOver(sharded: ShardedWorld, cluster: ClusterState, move: Move): void {
   const { state } = sharded;
   const { shard, replica, triedLeaders } = move;
-  if (memberOf(cluster, replica).status.handsOverTo !== undefined) return;
+  if (replicaRecordOf(cluster, replica).status.handsOverTo !== undefined) return;
   const leaderMachines = leaderMachinesOf(sharded);
   const rankedVoters = votersIn(cluster)
     .filter(
@@ -246,8 +246,8 @@ function haveOthersCaughtUp(cluster: ClusterState, move: Move): boolean {
 const CATCH_UP_CHECKS: Readonly<Record<ClusterKind, (cluster: ClusterState, move: Move) => boolean>> = {
   led: haveCommitted,
   // A pending hint shows that its recipient is behind. Only the moving replica may be behind.
-  leaderless: ({ members }, { replica }) =>
-    members.every(({ disk }) => disk.leaderlessDisk?.hints.every(({ to }) => to === replica) !== false),
+  leaderless: ({ replicas }, { replica }) =>
+    replicas.every(({ disk }) => disk.leaderlessDisk?.hints.every(({ to }) => to === replica) !== false),
 };
 
 /** True once all other voters have reached the commit index from when the moving replica was ready to stop. */
@@ -262,7 +262,7 @@ function haveCommitted(cluster: ClusterState, move: Move): boolean {
 /** Flushes the replica's disk and stops the replica. */
 function stopForMove(state: ShardedState, cluster: ClusterState, move: Move): readonly LifecycleRequest[] {
   move.phase = "stopped";
-  flushDisk(memberOf(cluster, move.replica));
+  flushDisk(replicaRecordOf(cluster, move.replica));
   sendChunk(state, move, move.bytesLeft);
   return executeCommand(cluster, { kind: "crash", replicaId: move.replica }, { by: "move" });
 }
@@ -311,10 +311,10 @@ export function inheritMachineFaults(
     machineOf(state, assertDefined(machinesOfShard(state.table, shard)[slotOf(replica)], "a copy's machine")),
     "a machine",
   );
-  const member = memberOf(cluster, replica);
+  const record = replicaRecordOf(cluster, replica);
   const startsPaused = isPaused(machine, state.now);
-  member.conditions = { ...machine.conditions, paused: startsPaused, ...pickOwnConditions(member.conditions) };
-  member.lyingDisk = machine.lyingFor === undefined ? undefined : beginLying(member.disk, machine.lyingFor);
+  record.conditions = { ...machine.conditions, paused: startsPaused, ...pickOwnConditions(record.conditions) };
+  record.lyingDisk = machine.lyingFor === undefined ? undefined : beginLying(record.disk, machine.lyingFor);
   if (startsPaused && machine.pausedUntil < NEVER) {
     const resumeCommand = { command: { kind: "resume", replicaId: replica }, by: "time" } as const;
     scheduleCommand(cluster, timeBetween(state.now, machine.pausedUntil), resumeCommand);

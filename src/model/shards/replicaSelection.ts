@@ -1,7 +1,7 @@
 /** Chooses which replica of each shard receives a client's reads and searches. */
 import { assertDefined } from "../../base/assert.ts";
 import { type ClientId, clientSlotOf, type ReplicaId, replicaIds, slotOf } from "../../base/ids.ts";
-import { nextBelow, type RngState, rngStream, Stream } from "../../base/rng.ts";
+import { type RngState, randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import { addTime, type Micros, timeBetween } from "../../base/units.ts";
 import { type ClientState, READS_PER_HEDGE } from "../client/state.ts";
 import type { ClusterState } from "../cluster/state.ts";
@@ -36,7 +36,7 @@ interface RoutingContext {
 }
 
 export function createRouting(seed: number): RoutingState {
-  return { rng: rngStream(seed, Stream.routing), loadReports: new Map() };
+  return { rng: rngStream(seed, StreamKind.routing), loadReports: new Map() };
 }
 
 /** Records what an answer told `client` about `machine`. Answers of several shards may be recorded in any order. */
@@ -62,12 +62,12 @@ function responsiveReplicas(
   { askAgainAfter }: WorkloadConfig,
 ): readonly ReplicaId[] {
   return replicaIds(backoffs.length).filter((replica) => {
-    const { until, silences, isVoter, isDown } = assertDefined(
+    const { until, silenceCount, isVoter, isDown } = assertDefined(
       backoffs[slotOf(replica)],
       "a copy that the client knows",
     );
     if (until > now || !isVoter || isDown) return false;
-    const hasBeenSilent = silences > 0;
+    const hasBeenSilent = silenceCount > 0;
     if (hasBeenSilent && askAgainAfter > 0 && hedgeBudget.credit < READS_PER_HEDGE) return false;
     return !openOperations.some(({ request, isAwaitingReply, target, sentAt }) => {
       if (request.kind === "write" || !isAwaitingReply || target !== replica) return false;
@@ -110,13 +110,13 @@ export function chooseReplicas(sharded: RoutingContext, id: ClientId, shards: re
     const client = assertDefined(sharded.clusters[shard], "a shard").clients[clientSlotOf(id)];
     // A command may name a client that does not exist. The shards refuse it, and say why.
     if (client === undefined) return;
-    const { homeReplica, readsAt = homeReplica } = client;
+    const { homeReplica, readReplica = homeReplica } = client;
     const prompt = routing === "next" ? [] : responsiveReplicas(client, now, config.workload);
     const replicas = prompt.filter((replica) => machinesOfShard(table, shard)[slotOf(replica)] !== undefined);
     if (routing === "nearest" && !replicas.includes(homeReplica)) {
-      client.readsAt = replicas.find((replica) => replica > readsAt) ?? replicas[0];
+      client.readReplica = replicas.find((replica) => replica > readReplica) ?? replicas[0];
     } else if (routing === "random") {
-      client.readsAt = replicas[nextBelow(rng, replicas.length)];
+      client.readReplica = replicas[randomIntBelow(rng, replicas.length)];
     } else if (routing === "leastBusy") {
       const waits = replicas.map((replica) => {
         const machine = assertDefined(machinesOfShard(table, shard)[slotOf(replica)], "a copy's machine");
@@ -127,8 +127,8 @@ export function chooseReplicas(sharded: RoutingContext, id: ClientId, shards: re
       const [fastest] = waits.sort(
         (a, b) => a.wait - b.wait || Number(b.replica === homeReplica) - Number(a.replica === homeReplica),
       );
-      client.readsAt = fastest?.replica;
+      client.readReplica = fastest?.replica;
       if (fastest !== undefined) openByMachine.set(fastest.machine, (openByMachine.get(fastest.machine) ?? 0) + 1);
-    } else client.readsAt = undefined;
+    } else client.readReplica = undefined;
   }
 }

@@ -45,7 +45,7 @@ export function dispatchNextRequest(world: DispatchWorld): ScatterRequest {
     const openInOtherShards = openElsewhere[index] ?? 0;
     enqueueClientInput(clusterOfShard(world, shard), client, { kind: "ask", request: ask, openInOtherShards }, at);
   }
-  const question = { client, askedAt: at, isRead: ask.kind === "read", k: search?.k, near: survey };
+  const question = { client, startedAt: at, isRead: ask.kind === "read", k: search?.k, near: survey };
   const request = openScatterRequest(router, question, shards);
   if (search && omittedShards) omitParts(world, request, omittedShards, search.query, search.k);
   return request;
@@ -63,7 +63,7 @@ function omitParts(
     const part = assertDefined(findPart(request, shard), "the part of an omitted shard");
     const { monitor } = clusterOfShard(world, shard);
     part.outcome = "omitted";
-    part.endedAt = request.askedAt;
+    part.endedAt = request.startedAt;
     if (world.checksAnswers && monitor instanceof RunMonitor)
       part.answerCheck = beginAnswerCheck(monitor.truth, query, k);
   }
@@ -76,18 +76,24 @@ export function recordCommandedRequest(
   omittedShards: readonly number[],
 ): void {
   const shards = [...queriedShards, ...omittedShards].sort((a, b) => a - b);
-  const { router, now: askedAt } = world.state;
+  const { router, now: startedAt } = world.state;
   if (command.kind === "write") pinItemToShard(world, command.draft);
   if (command.kind === "write" || command.kind === "search" || command.kind === "read") {
     const search = command.kind === "search" ? command : undefined;
     const query = search && embedUserVector(world.state, search.values);
     const survey = search && query && surveyShards(world, shards, query, search.k);
-    const question = { client: command.client, askedAt, isRead: command.kind !== "write", k: search?.k, near: survey };
+    const question = {
+      client: command.client,
+      startedAt,
+      isRead: command.kind !== "write",
+      k: search?.k,
+      near: survey,
+    };
     const request = openScatterRequest(router, { ...question, isCommanded: true }, shards);
     if (search && query) {
       omitParts(world, request, omittedShards, query, search.k);
       world.state.commandedTruth = {
-        number: request.number,
+        number: request.searchNumber,
         trueNearest: findBestItems(world.clusters, query, search.k),
       };
     }
@@ -95,7 +101,7 @@ export function recordCommandedRequest(
   } else if (command.kind === "retry") {
     const write = findRetryableWrite(clusterOfShard(world, shards[0] ?? 0), command.requestId);
     if (write === undefined) return;
-    const question = { client: write.clientId, askedAt, isRead: false, k: undefined };
+    const question = { client: write.clientId, startedAt, isRead: false, k: undefined };
     recordRequestStart(world, openScatterRequest(router, question, shards, command.requestId));
   }
 }

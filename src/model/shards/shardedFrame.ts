@@ -64,10 +64,10 @@ function listMarkedCommands(
 }
 
 /** A machine can get a new replica of a shard after it has lost one. The lost replica is then called "old m2". */
-export function listReplicaNames({ table, healing }: ShardedCluster["state"], shard: number): readonly string[] {
+export function listReplicaNames({ table, repair }: ShardedCluster["state"], shard: number): readonly string[] {
   const lastHosts = machinesOfShard(table, shard).map((machine, slot) => {
     const id = replicaId(slot + 1);
-    const last = healing.rebuilt.findLast(
+    const last = repair.rebuilt.findLast(
       (event) => event.shard === shard && (event.lostReplica === id || event.replica === id),
     );
     return machine ?? (last?.lostReplica === id ? last.from : last?.to);
@@ -85,9 +85,9 @@ function findUnrepaired(cluster: ClusterState): Pick<ShardFrame, "unrepaired"> {
   const { antiEntropy, repairDelay, hintInterval } = cluster.config.cluster.leaderless ?? {};
   const delaysRepair = antiEntropy && repairDelay;
   if (divergence === undefined || !(delaysRepair || hintInterval)) return {};
-  const running = cluster.members.filter(({ alive }) => alive);
+  const running = cluster.replicas.filter(({ alive }) => alive);
   const laggingIds = running
-    .filter((member) => measureDivergence(divergence, member, cluster.now).lag >= HINT_AFTER)
+    .filter((replica) => measureDivergence(divergence, replica, cluster.now).lag >= HINT_AFTER)
     .map(({ id }) => id);
   const hasHints = (id: ReplicaId): boolean =>
     running.some(({ disk }) => disk.leaderlessDisk?.hints.some(({ to }) => to === id));
@@ -114,7 +114,7 @@ function shardFrame(
     withdrawnBy: rename(verdict.withdrawnBy),
   }));
   const frame = {
-    replicas: cluster.members.map(({ id, alive, status, conditions }, slot) => ({
+    replicas: cluster.replicas.map(({ id, alive, status, conditions }, slot) => ({
       machine: machines[slot],
       membership: membershipOf(cluster, id),
       alive,
@@ -241,8 +241,8 @@ export function buildShardedFrame(
       missing: findMissingReplicas(sharded).map((replica) =>
         postponeUntilFailover(replica, assertDefined(shards[replica.shard], "a shard").frame),
       ),
-      rebuilds: sharded.state.healing.rebuilds,
-      rebuilt: sharded.state.healing.rebuilt.slice(),
+      rebuilds: sharded.state.repair.rebuilds,
+      rebuilt: sharded.state.repair.rebuilt.slice(),
       ...(restarts && {
         restarts: { pendingMachines: restarts.pendingMachines, batch: restarts.batch, phase: restarts.phase },
       }),

@@ -24,7 +24,7 @@ function createSearchGauge(
   const answers: MergedAnswer[] = [];
   return {
     onAnswer: (answer) => {
-      if (answer.askedAt >= from && answer.askedAt < to) answers.push(answer);
+      if (answer.startedAt >= from && answer.startedAt < to) answers.push(answer);
     },
     read: () => value(answers),
   };
@@ -37,7 +37,7 @@ function meanRecall(answers: readonly MergedAnswer[]): number | null {
 
 function slowest(answers: readonly MergedAnswer[]): number | null {
   if (answers.length === 0) return null;
-  return Math.round(Math.max(...answers.map(({ askedAt, endedAt }) => toMillis(timeBetween(askedAt, endedAt)))));
+  return Math.round(Math.max(...answers.map(({ startedAt, endedAt }) => toMillis(timeBetween(startedAt, endedAt)))));
 }
 
 /** Counts the replicas that have moved since the gauge was first read. */

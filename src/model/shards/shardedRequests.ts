@@ -12,13 +12,16 @@ import type { ShardedState, ShardedWorld } from "./state.ts";
 
 const STEP_BY_OUTCOME = { whole: "succeeded", partial: "succeeded", none: "failed", skipped: "skipped" } as const;
 
-export function recordSearchStart({ mergedRequests, config }: ShardedState, { client, askedAt }: ScatterRequest): void {
-  const event: RequestEvent = { at: askedAt, step: "started", client, kind: "searches", startedAt: askedAt };
+export function recordSearchStart(
+  { mergedRequests, config }: ShardedState,
+  { client, startedAt }: ScatterRequest,
+): void {
+  const event: RequestEvent = { at: startedAt, step: "started", client, kind: "searches", startedAt };
   recordRequestEvent(mergedRequests, event, config.workload);
 }
 
 export function recordSearchEnd({ mergedRequests, config }: ShardedState, answer: MergedAnswer): void {
-  const { client, askedAt: startedAt, endedAt: at, outcome } = answer;
+  const { client, startedAt, endedAt: at, outcome } = answer;
   const event: RequestEvent = { at, step: STEP_BY_OUTCOME[outcome], client, kind: "searches", startedAt };
   recordRequestEvent(mergedRequests, event, config.workload);
 }

@@ -2,7 +2,7 @@
 
 import { createHash, type HashState } from "../../base/hash.ts";
 import { type LogIndex, type ReplicaId, replicaId, replicaIds, type Term } from "../../base/ids.ts";
-import { nextUint32, type RngState, rngStream, Stream } from "../../base/rng.ts";
+import { nextUint32, type RngState, rngStream, StreamKind } from "../../base/rng.ts";
 import { type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
 import { withFields } from "../../base/withFields.ts";
 import { createWorkload, type Workload } from "../client/workload.ts";
@@ -14,7 +14,7 @@ import { networkWithoutLinks } from "../network/network.ts";
 import { createRequestAccount, type RequestAccount } from "../observers/requests/requestAccount.ts";
 import type { Command, CommandProblem, RandomFaultPlan, TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config/config.ts";
-import { healingTime } from "../protocol/config/effectiveConfig.ts";
+import { repairDelayOf } from "../protocol/config/effectiveConfig.ts";
 import type { ControllerGroupView } from "../protocol/controller/controller.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { RestartPlan } from "../protocol/membership/membership.ts";
@@ -80,7 +80,7 @@ export interface LeaderContacts {
   silentVoters: readonly ReplicaId[];
 }
 
-interface HealingState {
+interface RepairState {
   /** When the shards are next polled; {@link NEVER} without healing. */
   nextAt: Micros;
   readonly leaderContacts: readonly LeaderContacts[];
@@ -146,7 +146,7 @@ export interface ShardedState extends OmissionState {
   movesBegun: number;
   /** The moves that have ended, in the order of time. */
   readonly completedMoves: MoveEvent[];
-  readonly healing: HealingState;
+  readonly repair: RepairState;
   readonly randomFaults: RandomFaultsState;
   /** The controller's members, and how they were at the last review; undefined if the controller is separate. */
   readonly controllerGroup: ControllerGroup | undefined;
@@ -229,8 +229,8 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
     moves: [],
     movesBegun: 0,
     completedMoves: [],
-    healing: {
-      nextAt: healingTime(config) === undefined ? NEVER : ZERO,
+    repair: {
+      nextAt: repairDelayOf(config) === undefined ? NEVER : ZERO,
       leaderContacts: table.map((hosts) => ({
         heardAt: hosts.map(() => ZERO),
         term: undefined,
@@ -253,7 +253,7 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
     skippedCommands: new Set(),
     router: createRouter(),
     routing: createRouting(seed),
-    selectors: { rng: rngStream(seed, Stream.faults), targetByLabel: new Map() },
+    selectors: { rng: rngStream(seed, StreamKind.faults), targetByLabel: new Map() },
     answers: [],
     lastIncompleteSearch: undefined,
     searchCounts: { right: 0, wrong: 0, inexact: 0, partial: 0, none: 0 },
@@ -275,7 +275,7 @@ export function configOfShard(
   const itemShare =
     catalogue.filter(({ id }) => shardOfItem(scheme, id, pinnedShards) === shard).length / catalogue.length;
   const scanTime = cluster.scanTime === undefined ? {} : { scanTime: micros(cluster.scanTime * itemShare) };
-  const [ownSeed = seed] = shard === 0 ? [] : [nextUint32(rngStream(seed, Stream.shard, shard))];
+  const [ownSeed = seed] = shard === 0 ? [] : [nextUint32(rngStream(seed, StreamKind.shard, shard))];
   const first = table.length > 1 ? replicaId(1) : undefined;
   return {
     ...config,

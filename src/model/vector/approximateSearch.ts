@@ -11,48 +11,51 @@ import {
 import { searchBreadth } from "../protocol/search/searchTime.ts";
 import type { GraphAnswer, HnswGraph, Visit } from "./hnsw.ts";
 import { extendGraph } from "./hnswCache.ts";
-import type { Journal } from "./hnswInsertionLog.ts";
+import type { InsertionLog } from "./hnswInsertionLog.ts";
 import { isBetter, type ScoredItem } from "./topK.ts";
 
 /** The items and the approximate index of a replica, as a search needs them. */
 export interface IndexedItems {
-  readonly journal: Journal;
+  readonly insertionLog: InsertionLog;
   readonly index: SearchIndexConfig;
   readonly items: ReadonlyMap<string, Item>;
-  /** The number under which this thread keeps the graph of the index, see {@link graphOwner}. */
-  readonly graphOwner: number;
+  /** The number under which this thread keeps the graph of the index, see {@link graphCacheKey}. */
+  readonly graphCacheKey: number;
 }
 
 /** The complete graph; undefined if a search would keep every item as a candidate: exact search then costs no more. */
-function buildGraphUnlessExact({ journal, index, items, graphOwner }: IndexedItems, k: number): HnswGraph | undefined {
+function buildGraphUnlessExact(
+  { insertionLog, index, items, graphCacheKey }: IndexedItems,
+  k: number,
+): HnswGraph | undefined {
   return searchBreadth(index, k) >= items.size
     ? undefined
-    : extendGraph(journal, index, Number.POSITIVE_INFINITY, graphOwner);
+    : extendGraph(insertionLog, index, Number.POSITIVE_INFINITY, graphCacheKey);
 }
 
 /** The size of a replica's index: its nodes with present and with outdated items, and the nodes of each layer. */
-export function indexCounts({ journal, index, items, graphOwner }: IndexedItems): IndexSize {
-  const layers = extendGraph(journal, index, Number.POSITIVE_INFINITY, graphOwner)?.layerSizes() ?? [];
-  return { liveNodes: items.size, deadNodes: journal.insertions.length - items.size, layers };
+export function indexCounts({ insertionLog, index, items, graphCacheKey }: IndexedItems): IndexSize {
+  const layers = extendGraph(insertionLog, index, Number.POSITIVE_INFINITY, graphCacheKey)?.layerSizes() ?? [];
+  return { liveNodes: items.size, deadNodes: insertionLog.insertions.length - items.size, layers };
 }
 
 function describeVisits(graph: HnswGraph, visits: readonly Visit[], isLiving: (item: Item) => boolean): PathStep[] {
   const reachedFrom = new Map<number, number>();
   let linksLeft = MAX_PATH_LINKS;
-  return visits.map(({ layer, node, score, checked }, position) => {
+  return visits.map(({ layer, node, score, scoredNodes }, position) => {
     const { item } = graph.insertion(node);
     // In a new layer, the search continues from the node at which the layer above ended.
-    const from = visits[position - 1]?.node === node ? position - 1 : reachedFrom.get(node);
-    for (const neighbour of checked) reachedFrom.set(neighbour.node, position);
-    const listedNodes = checked.slice(0, linksLeft);
+    const parentStep = visits[position - 1]?.node === node ? position - 1 : reachedFrom.get(node);
+    for (const neighbour of scoredNodes) reachedFrom.set(neighbour.node, position);
+    const listedNodes = scoredNodes.slice(0, linksLeft);
     linksLeft -= listedNodes.length;
     return {
       layer,
       id: item.id,
       score,
       isDead: !(graph.isNewest(node) && isLiving(item)),
-      from,
-      checked: listedNodes.map((neighbour) => ({
+      parentStep,
+      scoredNodes: listedNodes.map((neighbour) => ({
         id: graph.insertion(neighbour.node).item.id,
         score: neighbour.score,
       })),
@@ -62,7 +65,7 @@ function describeVisits(graph: HnswGraph, visits: readonly Visit[], isLiving: (i
 
 /** A link that leads both ways is listed once. */
 function listBaseLayerLinks(graph: HnswGraph): SearchPath["graph"] {
-  if (graph.size * graph.shape.m > MAX_GRAPH_LINKS) return undefined;
+  if (graph.size * graph.params.m > MAX_GRAPH_LINKS) return undefined;
   const lists = Array.from({ length: graph.size }, (_, node) => graph.neighbours(node, 0));
   return lists.flatMap((neighbours, from) =>
     neighbours

@@ -8,24 +8,24 @@ import type { ScoredItem } from "./topK.ts";
 const matrices = new WeakMap<object, ItemMatrix>();
 
 /** The `k` of the owner's items nearest to `query`, equal scores by id. Only the owner's first search calls `items`. */
-export function findNearest(owner: object, items: () => Iterable<Item>, query: Embedding, k: number): ScoredItem[] {
-  let matrix = matrices.get(owner);
+export function findNearest(cacheKey: object, items: () => Iterable<Item>, query: Embedding, k: number): ScoredItem[] {
+  let matrix = matrices.get(cacheKey);
   if (matrix === undefined) {
     matrix = new ItemMatrix(createKernel(), items());
-    matrices.set(owner, matrix);
+    matrices.set(cacheKey, matrix);
   }
   return matrix.nearest(query, k);
 }
 
-/** Updates the matrix of `owner` after its item `id` has changed, or was deleted if `item` is undefined. */
-export function updateMatrix(owner: object, id: string, item: Item | undefined): void {
-  const matrix = matrices.get(owner);
+/** Updates the matrix of `cacheKey` after its item `id` has changed, or was deleted if `item` is undefined. */
+export function updateMatrix(cacheKey: object, id: string, item: Item | undefined): void {
+  const matrix = matrices.get(cacheKey);
   if (matrix === undefined) return;
   if (item === undefined) matrix.delete(id);
-  else if (!matrix.put(item)) forgetMatrix(owner);
+  else if (!matrix.put(item)) forgetMatrix(cacheKey);
 }
 
-/** Drops the matrix of `owner`; the next search builds it again. */
-export function forgetMatrix(owner: object): void {
-  matrices.delete(owner);
+/** Drops the matrix of `cacheKey`; the next search builds it again. */
+export function forgetMatrix(cacheKey: object): void {
+  matrices.delete(cacheKey);
 }

@@ -43,7 +43,7 @@ interface ScoredNode {
 /** A node whose links a search followed, with the neighbours whose scores the search computed there. */
 export interface Visit extends ScoredNode {
   readonly layer: number;
-  readonly checked: ScoredNode[];
+  readonly scoredNodes: ScoredNode[];
 }
 
 /** The nodes that a search found, best first, and the number of nodes whose score it computed. */
@@ -54,7 +54,7 @@ export interface GraphAnswer {
 
 /** One graph. It can undo insertions and make them again, so that it can follow a run backwards and forwards. */
 export class HnswGraph {
-  readonly shape: HnswParams;
+  readonly params: HnswParams;
   readonly #links: HnswLinks;
   readonly #rows: HnswVectors;
   /** The insertions in order. All insertions from `size` on were undone and can be made again. */
@@ -84,7 +84,7 @@ export class HnswGraph {
   readonly #offeredScores: Float32Array;
 
   constructor(kernel: Kernel, dimension: number, shape: HnswParams) {
-    this.shape = shape;
+    this.params = shape;
     this.#links = new HnswLinks(shape.m);
     this.#rows = new HnswVectors(kernel, dimension);
     const offers = Math.max(shape.efConstruction, 2 * shape.m) + 1;
@@ -118,24 +118,24 @@ export class HnswGraph {
     return layer > this.#links.levelOf(node) ? [] : Array.from(this.#links.linksOf(node, layer));
   }
 
-  /** Number of insertions of `journal` that this graph lacks; undefined if it would have to undo more than it can. */
-  missing(journal: readonly Insertion[]): number | undefined {
-    const prefixLength = this.#commonPrefixLength(journal);
-    return prefixLength < this.#floor && prefixLength < this.size ? undefined : journal.length - prefixLength;
+  /** Number of insertions of `insertionLog` that this graph lacks; undefined if it would have to undo more than it can. */
+  countMissing(insertionLog: readonly Insertion[]): number | undefined {
+    const prefixLength = this.#commonPrefixLength(insertionLog);
+    return prefixLength < this.#floor && prefixLength < this.size ? undefined : insertionLog.length - prefixLength;
   }
 
   /**
-   * Adjusts the graph to `journal`: undoes the insertions that are not in it, and adds up to `limit` missing ones.
-   * Returns true once the graph is complete. It must be called only if {@link missing} returns a number.
+   * Adjusts the graph to `insertionLog`: undoes the insertions that are not in it, and adds up to `limit` missing ones.
+   * Returns true once the graph is complete. It must be called only if {@link countMissing} returns a number.
    */
-  syncWith(journal: readonly Insertion[], limit: number): boolean {
-    const prefixLength = this.#commonPrefixLength(journal);
+  syncWith(insertionLog: readonly Insertion[], limit: number): boolean {
+    const prefixLength = this.#commonPrefixLength(insertionLog);
     while (this.size > prefixLength) this.#undoInsertion();
     while (this.size < prefixLength) this.#redoInsertion();
-    for (let added = 0; added < limit && this.size < journal.length; added += 1) {
-      this.#insert(assertDefined(journal[this.size], "an insertion to come"));
+    for (let added = 0; added < limit && this.size < insertionLog.length; added += 1) {
+      this.#insert(assertDefined(insertionLog[this.size], "an insertion to come"));
     }
-    return this.size === journal.length;
+    return this.size === insertionLog.length;
   }
 
   /** True if the vector of this insertion is not too long for this graph. */
@@ -144,16 +144,17 @@ export class HnswGraph {
   }
 
   /**
-   * Number of insertions that `journal` and this graph have in common, from the first on. If two insertions are equal,
+   * Number of insertions that `insertionLog` and this graph have in common, from the first on. If two insertions are equal,
    * all before them are too, so a binary search finds the number.
    */
-  #commonPrefixLength(journal: readonly Insertion[]): number {
+  #commonPrefixLength(insertionLog: readonly Insertion[]): number {
     const { size } = this;
-    if (size === journal.length && isSameInsertion(journal[size - 1], this.#insertions[size - 1])) return size;
-    let [low, high] = [0, Math.min(journal.length, this.#insertions.length)];
+    if (size === insertionLog.length && isSameInsertion(insertionLog[size - 1], this.#insertions[size - 1]))
+      return size;
+    let [low, high] = [0, Math.min(insertionLog.length, this.#insertions.length)];
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if (isSameInsertion(journal[middle - 1], this.#insertions[middle - 1])) low = middle;
+      if (isSameInsertion(insertionLog[middle - 1], this.#insertions[middle - 1])) low = middle;
       else high = middle - 1;
     }
     return low;
@@ -184,7 +185,7 @@ export class HnswGraph {
 
   #insert(insertion: Insertion): void {
     const { item, levelDraw } = insertion;
-    const { m, efConstruction } = this.shape;
+    const { m, efConstruction } = this.params;
     const level = levelOf(levelDraw, m);
     const node = this.#links.add(level);
     this.#rows.write(node, item.embedding);
@@ -228,7 +229,7 @@ export class HnswGraph {
     const count = this.#drain();
     const entryNodes = this.#candidateNodes.slice(0, count);
     const scores = this.#offeredScores.slice(0, count);
-    const neighbours = this.#select(count, this.shape.m);
+    const neighbours = this.#select(count, this.params.m);
     this.#links.write(node, layer, neighbours);
     for (const neighbour of neighbours) this.#linkBack(neighbour, node, layer);
     this.#begin();
@@ -313,7 +314,7 @@ export class HnswGraph {
   #score(query: number, node: number): number {
     this.#scoredCount += 1;
     const score = this.#rows.score(query, node);
-    this.#visits?.at(-1)?.checked.push({ node, score });
+    this.#visits?.at(-1)?.scoredNodes.push({ node, score });
     return score;
   }
 
@@ -324,7 +325,7 @@ export class HnswGraph {
       const { top, topScore } = candidates;
       if (results.size >= ef && topScore < results.topScore) break;
       candidates.pop();
-      this.#visits?.push({ layer, node: top, score: topScore, checked: [] });
+      this.#visits?.push({ layer, node: top, score: topScore, scoredNodes: [] });
       const offset = links.offsetOf(top, layer);
       const { numbers } = links;
       const end = offset + (numbers[offset] ?? 0);
@@ -350,7 +351,7 @@ export class HnswGraph {
     let [nearest, bestScore] = [this.#entry, this.#score(query, this.#entry)];
     for (let layer = links.levelOf(nearest); layer > lowest; ) {
       const from = nearest;
-      this.#visits?.push({ layer, node: from, score: bestScore, checked: [] });
+      this.#visits?.push({ layer, node: from, score: bestScore, scoredNodes: [] });
       const offset = links.offsetOf(from, layer);
       const end = offset + (links.numbers[offset] ?? 0);
       for (let index = offset + 1; index <= end; index += 1) {

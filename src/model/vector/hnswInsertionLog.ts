@@ -4,7 +4,7 @@
  */
 import { ln } from "../../base/deterministicMath.ts";
 import { createHash, feedText, feedUint32 } from "../../base/hash.ts";
-import { nextUint32, type RngState, rngStream, Stream } from "../../base/rng.ts";
+import { nextUint32, type RngState, rngStream, StreamKind } from "../../base/rng.ts";
 import type { Item } from "../protocol/item.ts";
 
 /** One write of an item, which becomes a node of the index. Immutable. */
@@ -37,7 +37,7 @@ function insertionAfter(previous: Insertion | undefined, item: Item, rng: RngSta
 }
 
 /** The journal of one replica: plain data, changed only by the replica's steps. */
-export interface Journal {
+export interface InsertionLog {
   /** The insertions in order. The list only grows, or is replaced by a new one. */
   insertions: Insertion[];
   /** The random stream for levels. Each replica has its own, so that no two replicas build the same graph. */
@@ -60,8 +60,8 @@ export function levelOf(levelDraw: number, m: number): number {
 }
 
 /** Replaces all insertions of the journal by one for each of `items`, which are all present items. */
-export function rewriteJournal(journal: Journal, items: ReadonlyMap<string, Item>): void {
-  journal.insertions = inOrderOfId(items.values(), journal.rng);
+export function rewriteInsertions(insertionLog: InsertionLog, items: ReadonlyMap<string, Item>): void {
+  insertionLog.insertions = inOrderOfId(items.values(), insertionLog.rng);
 }
 
 /** Insertions of all items, sorted by id so that the result does not depend on the earlier order. */
@@ -73,8 +73,8 @@ function inOrderOfId(items: Iterable<Item>, rng: RngState): Insertion[] {
 }
 
 /** The journal of a replica that starts with `items`, with a random stream derived from the replica's own. */
-export function createJournal(items: Iterable<Item>, { a, b, c }: RngState): Journal {
-  const rng = rngStream(a, Stream.searchIndex, b, c);
+export function createInsertionLog(items: Iterable<Item>, { a, b, c }: RngState): InsertionLog {
+  const rng = rngStream(a, StreamKind.searchIndex, b, c);
   return { insertions: inOrderOfId(items, rng), rng };
 }
 
@@ -82,9 +82,13 @@ export function createJournal(items: Iterable<Item>, { a, b, c }: RngState): Jou
  * Adds a write of `putItem` to the journal; after a delete `putItem` is undefined, and nothing is added. If most of
  * the journal is outdated, it is rewritten from the present `items`.
  */
-export function recordInJournal(journal: Journal, putItem: Item | undefined, items: ReadonlyMap<string, Item>): void {
-  const { insertions, rng } = journal;
+export function recordInsertion(
+  insertionLog: InsertionLog,
+  putItem: Item | undefined,
+  items: ReadonlyMap<string, Item>,
+): void {
+  const { insertions, rng } = insertionLog;
   const deadCount = insertions.length + (putItem === undefined ? 0 : 1) - items.size;
-  if (deadCount > Math.max(items.size, MAX_OBSOLETE_BEFORE_REWRITE)) rewriteJournal(journal, items);
+  if (deadCount > Math.max(items.size, MAX_OBSOLETE_BEFORE_REWRITE)) rewriteInsertions(insertionLog, items);
   else if (putItem !== undefined) insertions.push(insertionAfter(insertions.at(-1), putItem, rng));
 }

@@ -3,7 +3,7 @@
 import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
 import { remainingReplicas } from "../../model/cluster/membership.ts";
 import type { ClusterState } from "../../model/cluster/state.ts";
-import type { Member } from "../../model/cluster/world.ts";
+import type { ReplicaRecord } from "../../model/cluster/world.ts";
 import { conditionOf } from "../../model/protocol/controller/controllerMembers.ts";
 import { getInSyncStatus } from "../../model/protocol/controller/inSyncStatus.ts";
 
@@ -11,7 +11,7 @@ import { getInSyncStatus } from "../../model/protocol/controller/inSyncStatus.ts
 export type ClusterSketch = readonly (readonly { readonly name: string; readonly role: string }[])[];
 
 function describeRole(
-  { id, alive, status: { role }, conditions }: Member,
+  { id, alive, status: { role }, conditions }: ReplicaRecord,
   { controller, metadata, config }: ClusterState,
 ): string {
   if (!alive) return "down";
@@ -25,9 +25,9 @@ function describeRole(
 /** A client or the controller appears on every side that it can reach. */
 export function sketchCluster(state: ClusterState): ClusterSketch {
   const disconnectedLinks = [...state.network.links.values()].filter(({ isDisconnected }) => isDisconnected);
-  const reaches = (address: Address, side: readonly Member[]): boolean =>
+  const reaches = (address: Address, side: readonly ReplicaRecord[]): boolean =>
     side.some(({ id }) => !disconnectedLinks.some(({ from, to }) => from === address && to === id));
-  let sides: readonly (readonly Member[])[] = [];
+  let sides: readonly (readonly ReplicaRecord[])[] = [];
   for (const replica of remainingReplicas(state)) {
     const reachedSides = sides.filter((side) => reaches(replica.id, side));
     sides = [...sides.filter((side) => !reachedSides.includes(side)), [...reachedSides.flat(), replica]];

@@ -25,7 +25,7 @@ export interface OrderCard {
 
 function describeReplicas({ state }: Run, replicas: readonly ReplicaId[]): string {
   const replicaNames = replicas.map(
-    (id) => `${nameOf(id)}${state.members[slotOf(id)]?.alive === true ? "" : " (down)"}`,
+    (id) => `${nameOf(id)}${state.replicas[slotOf(id)]?.alive === true ? "" : " (down)"}`,
   );
   if (replicaNames.length === 0) return "no replica has it";
   if (replicaNames.length > 3) return `${replicaNames.length} replicas have it`;
@@ -34,11 +34,11 @@ function describeReplicas({ state }: Run, replicas: readonly ReplicaId[]): strin
 
 function describeOutcome(
   outcome: UserWriteOutcome,
-  { clientId, askedAt, latency, lacksMetadata }: Receipt,
+  { clientId, startedAt, latency, lacksMetadata }: Receipt,
   othersLost: number,
 ): readonly [string, string] {
   const clientName = `Client ${nameOf(clientId)}`;
-  const acknowledgedText = `The write was acknowledged at ${(toSeconds(askedAt) + (latency ? toSeconds(latency) : 0)).toFixed(1)} s.`;
+  const acknowledgedText = `The write was acknowledged at ${(toSeconds(startedAt) + (latency ? toSeconds(latency) : 0)).toFixed(1)} s.`;
   switch (outcome) {
     case "pending":
       return ["Order sent.", `${clientName} is waiting for an acknowledgement.`];
@@ -91,7 +91,7 @@ export function buildOrderCard(run: Run, phoneNumber: number): OrderCard | undef
     (otherPhone) => otherPhone !== phoneNumber && outcomes.get(phoneOrderId(otherPhone)) === "lost",
   );
   const [title, subtitle] = describeOutcome(outcome, receipt, othersLost.length);
-  const runningReplicas = run.state.members.flatMap(({ id, alive, status }) =>
+  const runningReplicas = run.state.replicas.flatMap(({ id, alive, status }) =>
     alive ? { replicaId: id, awaited: status.awaited } : [],
   );
   const awaitedNames = listAwaitedReplicas(receipt, runningReplicas).map(nameOf);

@@ -36,7 +36,7 @@ function canResume({ run, inputs: previous }: FollowResult, inputs: RunInputs, {
 function replayToMark(inputs: RunInputs, { at, commands, stand }: CommitMark, from?: Run): FollowResult {
   const dataset = datasetByName(inputs.config.workload.dataset);
   const run = from ?? createRun(inputs, dataset, PHONE_MONITORING);
-  const moment: RunMoment = { at: micros(at), events: stand?.events, hash: stand?.hash };
+  const moment: RunMoment = { at: micros(at), eventCount: stand?.events, hash: stand?.hash };
   if (from === undefined || run.at < at || run.commands.length < commands) replay(inputs, dataset, moment, run);
   else stepToMoment(run, moment);
   if (stand === null) return { run, inputs, check: undefined };

@@ -32,7 +32,7 @@ export interface ShopRow {
   readonly note: string;
   readonly staleness: "old" | "absent" | undefined;
   /** Its position in the catalogue; undefined if it cannot be ordered. */
-  readonly product: number | undefined;
+  readonly productIndex: number | undefined;
 }
 
 export interface ShopScreen {
@@ -70,23 +70,23 @@ function buildRunFrame({ state, at }: Run): Frame {
     isPlaying: false,
     playbackRate: 1,
     actualRate: 0,
-    failure: undefined,
+    runError: undefined,
     extent,
   });
 }
 
 function buildRow(result: MarkedResult, { isTold, takesOrders }: ShopVisit): ShopRow {
-  const { item, isShown } = result;
+  const { item, isInAnswer } = result;
   const note = isTold ? getProductNote(result) : undefined;
   const productIndex =
-    takesOrders && isShown ? datasetByName("products").items.findIndex(({ id }) => id === item.id) : -1;
+    takesOrders && isInAnswer ? datasetByName("products").items.findIndex(({ id }) => id === item.id) : -1;
   return {
     name: item.payload.name,
     image: findProductImage(item.payload),
-    price: isShown ? formatProductValue(item.payload) : "",
+    price: isInAnswer ? formatProductValue(item.payload) : "",
     note: `${note?.label ?? ""} ${note?.value ?? ""}`.trim(),
-    staleness: !isShown ? "absent" : isTold && hasStalePrice(result) ? "old" : undefined,
-    product: productIndex < 0 ? undefined : productIndex,
+    staleness: !isInAnswer ? "absent" : isTold && hasStalePrice(result) ? "old" : undefined,
+    productIndex: productIndex < 0 ? undefined : productIndex,
   };
 }
 
@@ -112,7 +112,7 @@ export async function buildShopScreen(run: Run, phoneNumber: number, visit: Shop
   const clientResults = getClientResults(buildRunFrame(run), comparison, clientId);
   const order = buildOrderCard(run, phoneNumber);
   const rows = (clientResults.answer?.products ?? [])
-    .filter(({ isShown }) => isShown || visit.isTold)
+    .filter(({ isInAnswer }) => isInAnswer || visit.isTold)
     .map((result) => buildRow(result, { ...visit, takesOrders: visit.takesOrders && order === undefined }));
   return {
     clientName: capitalize(formatClientName(clientId)),

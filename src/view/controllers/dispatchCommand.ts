@@ -16,9 +16,9 @@ import { tryCommand } from "./tryCommand.ts";
 
 type DispatchOptions = NonNullable<Parameters<typeof tryCommand>[2]> & {
   /** Switches to real time, for a command whose effect takes seconds. */
-  readonly isReal?: boolean | undefined;
+  readonly playsRealTime?: boolean | undefined;
   /** Switches to slow motion, for a command whose effect is over in a moment. */
-  readonly isSlow?: boolean | undefined;
+  readonly playsSlowly?: boolean | undefined;
   /**
    * When to resume a paused run so that the effect can be seen. "whenPresenting" also dismisses the previous notice,
    * and leaves a puzzle paused.
@@ -30,12 +30,12 @@ type DispatchOptions = NonNullable<Parameters<typeof tryCommand>[2]> & {
  * Returns a playback rate at which the action's effect is visible, with a notification. Undefined keeps the current
  * rate.
  */
-function choosePlaybackRate(services: AppServices, { isReal, isSlow }: DispatchOptions) {
+function choosePlaybackRate(services: AppServices, { playsRealTime, playsSlowly }: DispatchOptions) {
   const { playbackRate } = services.store.getState();
-  if (isSlow === true && playbackRate > 2 * SLOW_RATE) {
+  if (playsSlowly === true && playbackRate > 2 * SLOW_RATE) {
     return { next: SLOW_RATE, notice: "Switched to slow motion. At real speed this takes only a moment." };
   }
-  if (isReal !== true || getRateToRestore(services) === undefined) return undefined;
+  if (playsRealTime !== true || getRateToRestore(services) === undefined) return undefined;
   const reason = playbackRate < REAL_RATE ? " This would take too long in slow motion." : "";
   return { next: REAL_RATE, notice: `${REAL_TIME_NOTICE}${reason}` };
 }

@@ -40,7 +40,7 @@ import type { AppServices } from "./services.ts";
  * speed. Returns false if the user cancelled.
  */
 async function openSavedRun({ session, store }: AppServices, run: SavedRun, isStart: boolean): Promise<boolean> {
-  const { failure, shownViolation, scenario, ...now } = store.getState();
+  const { runError, shownViolation, scenario, ...now } = store.getState();
   const isBehindLesson = scenario !== undefined && run.scenario === undefined;
   const { rate, playing } = (isBehindLesson || isStart || run.rate !== undefined ? run.playback : undefined) ?? {
     rate: run.rate ?? now.playbackRate,
@@ -57,7 +57,7 @@ async function openSavedRun({ session, store }: AppServices, run: SavedRun, isSt
   // A lesson chooses its own view. `openView` would judge the view by the former run, until the next frame arrives.
   if (run.view !== undefined && run.scenario?.lesson === undefined) store.getState().startView(run.view);
   // Resume if the previous run was paused only by a failure or to show a violation, and not by the user.
-  await (startsScenario || playing || failure !== undefined || shownViolation?.wasPlaying
+  await (startsScenario || playing || runError !== undefined || shownViolation?.wasPlaying
     ? session.play()
     : session.pause());
   return true;

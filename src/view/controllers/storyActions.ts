@@ -16,16 +16,16 @@ import { seekTo, skipCountdown } from "./timeline/seek.ts";
 async function perform(services: AppServices, action: StoryAction): Promise<void> {
   const { session, store } = services;
   switch (action.kind) {
-    case "give":
+    case "sendCommands":
       await dispatchCommand(services, action.commands[0], {
         ...action,
         extraCommands: action.commands.slice(1),
         resume: "always",
       });
       return;
-    case "choose":
+    case "setMode":
       return await setReplicationMode(services, action.mode);
-    case "again":
+    case "replayWithQuorum":
       return await replayFaultWithQuorum(services, action.at, action.quorumSize);
     case "search":
       setQueryToWrite(services, action.sequence);
@@ -35,7 +35,7 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
       return store.getState().closePanel();
     case "why":
       return store.getState().askWhy(action.question);
-    case "showBreak": {
+    case "showViolation": {
       const verdict = store.getState().verdicts.find(({ name }) => name === action.verdict);
       return verdict !== undefined && canShowViolation(verdict) ? await showViolation(services, verdict) : undefined;
     }
@@ -45,7 +45,7 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
       return store.getState().openView("rules");
     case "showDiagram":
       return store.getState().openView(action.diagram);
-    case "writeTwice":
+    case "createConflict":
       return await (await import("./leaderless/conflictDemo.ts")).writeTwice(services);
     case "showShard":
       return store.getState().showShard(action.shard);

@@ -19,7 +19,7 @@ interface DispatchOptions {
   readonly notice?: string | undefined;
   readonly rate?: number | undefined;
   readonly name?: string;
-  readonly isRouted?: boolean;
+  readonly namesMachines?: boolean;
 }
 
 /**
@@ -28,7 +28,7 @@ interface DispatchOptions {
  * - `notice`: text for the start of the notification.
  * - `rate`: the playback rate to restore on undo.
  * - `name`: the name of the undo step and of a new branch, instead of the first command's name.
- * - `isRouted`: the commands already name machines, even if one shard is shown.
+ * - `namesMachines`: the commands already name machines, even if one shard is shown.
  */
 export function tryCommand(
   services: AppServices,
@@ -41,11 +41,12 @@ export function tryCommand(
 async function sendAndRecord(
   services: AppServices,
   command: UserCommand,
-  { extraCommands = [], notice, rate, name, isRouted = false }: DispatchOptions,
+  { extraCommands = [], notice, rate, name, namesMachines = false }: DispatchOptions,
 ): Promise<CommandOutcome> {
   const { session, frames, store } = services;
   const state = store.getState();
-  const route = (input: UserCommand): RoutedCommand => (isRouted ? { command: input } : routeCommand(state, input));
+  const route = (input: UserCommand): RoutedCommand =>
+    namesMachines ? { command: input } : routeCommand(state, input);
   const routed = route(command);
   const others = extraCommands.map(route);
   const limitError = [command, ...extraCommands]

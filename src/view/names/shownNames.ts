@@ -27,7 +27,7 @@ function nameReplica(id: ReplicaId): string | undefined {
 }
 
 /** The name of a member of the cluster or shard that is shown: `r1`, `m4`, `c2`. */
-export function shownName(address: Address): string {
+export function displayName(address: Address): string {
   return (isReplica(address) ? nameReplica(address) : undefined) ?? nameOf(address);
 }
 

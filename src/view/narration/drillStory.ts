@@ -10,12 +10,12 @@ import type { Story, StoryButton } from "./storyTypes.ts";
 const TABLE_BUTTON: StoryButton = { label: "Return to the table", action: { kind: "showDrill" } };
 
 const WAIT_STORY: Story = {
-  sentence: "Clients no longer write.",
+  headline: "Clients no longer write.",
   reason: "The drill waits to see whether the cluster recovers by itself.",
 };
 
 const AGREEMENT_STORY: Story = {
-  sentence: "The replicas agree again.",
+  headline: "The replicas agree again.",
   reason: "Only the newest writes can still differ.",
 };
 
@@ -26,7 +26,7 @@ function narrateWrongAnswer(
 ): Story | undefined {
   if (isOmitted)
     return {
-      sentence: `Searches silently leave out shard ${shardName(shard)}.`,
+      headline: `Searches silently leave out shard ${shardName(shard)}.`,
       reason: `${onlyIsolated ? "Isolated clients" : "Clients"} reach none of its replicas, but get no error.`,
     };
   const returnedNeighbours = comparison?.answers.find((answer) => answer.replicaId === replicaId)?.neighbours ?? [];
@@ -40,7 +40,7 @@ function narrateWrongAnswer(
     outdated: `It returns an old version of ${item}`,
   }[flaw];
   return {
-    sentence: `${member} gives a wrong answer.`,
+    headline: `${member} gives a wrong answer.`,
     reason: `${findingText}${onlyIsolated ? " for isolated clients" : ""}.`,
   };
 }
@@ -48,39 +48,39 @@ function narrateWrongAnswer(
 /** Keeps what the ordinary `story` says about the present, and drops its suggestions, which would change the run. */
 export function withDrillResult(story: Story, state: ViewState): Story {
   const result = selectDrillResult(state);
-  if (result === undefined || state.failure !== undefined) return story;
+  if (result === undefined || state.runError !== undefined) return story;
   const { moments, outage, headline, cause, writesEndAt = Infinity, agreesAt = Infinity } = result;
   const { virtualNow: now, scenario } = state;
-  const leavesShard = story.step?.action.kind === "showShard" && story.step.action.shard === undefined;
-  const link = leavesShard && story.step ? { secondaryButton: story.step } : {};
+  const leavesShard = story.button?.action.kind === "showShard" && story.button.action.shard === undefined;
+  const link = leavesShard && story.button ? { secondaryButton: story.button } : {};
   const next = moments.find(({ at }) => at > now);
-  const step: StoryButton = next ? { label: next.label, action: { kind: "seek", at: next.at } } : TABLE_BUTTON;
+  const button: StoryButton = next ? { label: next.label, action: { kind: "seek", at: next.at } } : TABLE_BUTTON;
   const wrongAnswer = selectShownWrongAnswer(state);
   const wrongAnswerStory = wrongAnswer && narrateWrongAnswer(wrongAnswer, state);
-  if (wrongAnswerStory !== undefined) return { ...wrongAnswerStory, ...link, step };
+  if (wrongAnswerStory !== undefined) return { ...wrongAnswerStory, ...link, button };
   // Above the search panel, there is room only for a few words, and the run's card has the cause.
   const isAboutSearch = isPreviewShown(state);
   if (next === undefined) {
     const conclusion = story.namesRemedy && result.wrongAnswer === undefined ? story.reason : cause;
     const reason = isAboutSearch ? "The tabs show each replica’s answer now." : (conclusion ?? scenario?.about ?? "");
-    return { sentence: headline, reason, ...link, step };
+    return { headline, reason, ...link, button };
   }
-  if (now >= agreesAt) return { ...AGREEMENT_STORY, ...link, step };
+  if (now >= agreesAt) return { ...AGREEMENT_STORY, ...link, button };
   if (now > writesEndAt)
     return {
       ...WAIT_STORY,
       reason: (state.config && describeDelayedRepair(state.config.cluster)) ?? WAIT_STORY.reason,
       ...link,
-      step,
+      button,
     };
   // The phases belong to one shard's outage, and an opened shard gives its own reason.
   const phase =
     outage && state.shard === undefined && now >= outage.from ? outage.phases.find(({ to }) => now < to) : undefined;
   return {
-    sentence: story.sentence,
+    headline: story.headline,
     reason: phase === undefined || isAboutSearch ? story.reason : phase.text,
     ...(story.warnsOfLoss && { warnsOfLoss: true }),
     ...link,
-    step,
+    button,
   };
 }

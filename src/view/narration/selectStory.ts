@@ -22,16 +22,16 @@ import { putFailingClientsFirst } from "./requests/failingClientStories.ts";
 import { createStoryContext, type StoryContext } from "./storyContext.ts";
 import type { Story, StoryState } from "./storyTypes.ts";
 
-export type { Story, StoryAction, StoryButton, StoryState, StoryTrace } from "./storyTypes.ts";
+export type { StageMarks, Story, StoryAction, StoryButton, StoryState } from "./storyTypes.ts";
 
 const STARTING_STORY: Story = {
-  sentence: "The replicas are starting.",
+  headline: "The replicas are starting.",
   reason: "They load the same data.",
   note: "In a moment you can break them.",
 };
 
 export const COMPUTING_STORY: Story = {
-  sentence: "This run is being computed.",
+  headline: "This run is being computed.",
   reason: "A long run takes a while.",
   note: "It will open automatically.",
 };
@@ -41,20 +41,20 @@ export function isComputingRun({ loadProgress, extent }: Pick<ViewState, "loadPr
   return loadProgress !== undefined && extent.end === 0;
 }
 
-function narrateFailure({ failure }: StoryState): Story | undefined {
-  if (failure === undefined) return undefined;
-  const failureSuffix = failure.replicaId === undefined ? "" : `: ${nameOf(failure.replicaId)} failed`;
+function narrateFailure({ runError }: StoryState): Story | undefined {
+  if (runError === undefined) return undefined;
+  const failureSuffix = runError.replicaId === undefined ? "" : `: ${nameOf(runError.replicaId)} failed`;
   return {
-    sentence: `The run has stopped${failureSuffix}.`,
+    headline: `The run has stopped${failureSuffix}.`,
     reason: "This is an internal error, not something you did. The run is frozen where it stopped.",
     question: "Does it happen again?",
-    step: { label: "Restart run", action: { kind: "restart" } },
+    button: { label: "Restart run", action: { kind: "restart" } },
   };
 }
 
 function summarizeShardedCluster({ shards, config }: ShardedClusterFrame): Story {
   return {
-    sentence: `This cluster has ${plural(shards.length, "shard")}.`,
+    headline: `This cluster has ${plural(shards.length, "shard")}.`,
     reason: `A search queries ${describeNprobe(config.nprobe)}.`,
   };
 }
@@ -65,7 +65,7 @@ const STORIES: Readonly<Record<ClusterKind, (context: StoryContext) => Story>> =
 };
 
 const LOADING_STORY: Story = {
-  sentence: "A controller appoints this cluster's leader.",
+  headline: "A controller appoints this cluster's leader.",
   reason: "The story is loading.",
 };
 

@@ -5,7 +5,7 @@ import { createKillCommand, type UserCommand } from "../../model/protocol/comman
 import type { ClusterConfig, Region } from "../../model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
-import { shownName } from "../names/shownNames.ts";
+import { displayName } from "../names/shownNames.ts";
 import { isClientInRegion } from "../store/clusterSelectors.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 import { getClientsToIsolate } from "./storyPhrases.ts";
@@ -14,22 +14,22 @@ import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
 type Commands = readonly [UserCommand, ...UserCommand[]];
 
 export function createCommandButton(label: string, ...commands: Commands): StoryButton {
-  return { label, action: { kind: "give", commands } };
+  return { label, action: { kind: "sendCommands", commands } };
 }
 
 /** A button for commands whose effect takes seconds of virtual time. The run then plays at real speed. */
 export function createRealTimeButton(label: string, ...commands: Commands): StoryButton {
-  return { label, action: { kind: "give", commands, isReal: true } };
+  return { label, action: { kind: "sendCommands", commands, playsRealTime: true } };
 }
 
 /** Switches to slow motion, because a new replica catches up in about a tenth of a second. */
 export function createMembershipButton(label: string, ...commands: Commands): StoryButton {
-  return { label, action: { kind: "give", commands, isSlow: true } };
+  return { label, action: { kind: "sendCommands", commands, playsSlowly: true } };
 }
 
 /** Replaces a replica with a new one. A leader transfers leadership first. */
 export function createReplaceButton(replicaId: ReplicaId): StoryButton {
-  return createMembershipButton(`Replace ${shownName(replicaId)}`, {
+  return createMembershipButton(`Replace ${displayName(replicaId)}`, {
     kind: "replaceReplica",
     replicaId,
     handOver: true,
@@ -37,7 +37,7 @@ export function createReplaceButton(replicaId: ReplicaId): StoryButton {
 }
 
 export function createRemoveButton(replicaId: ReplicaId): StoryButton {
-  return createMembershipButton(`Remove ${shownName(replicaId)}`, { kind: "removeReplica", replicaId });
+  return createMembershipButton(`Remove ${displayName(replicaId)}`, { kind: "removeReplica", replicaId });
 }
 
 export function createCancelButton(requestId: number, label = "Cancel change"): StoryButton {
@@ -46,19 +46,19 @@ export function createCancelButton(requestId: number, label = "Cancel change"): 
 
 /** Forces one replica to form a cluster on its own, as a last resort. */
 export function createForceClusterButton(replicaId: ReplicaId): StoryButton {
-  return createCommandButton(`Force ${shownName(replicaId)} to run alone`, { kind: "forceNewCluster", replicaId });
+  return createCommandButton(`Force ${displayName(replicaId)} to run alone`, { kind: "forceNewCluster", replicaId });
 }
 
-export function createKillButton(replicaId: ReplicaId, label = `Kill ${shownName(replicaId)}`): StoryButton {
+export function createKillButton(replicaId: ReplicaId, label = `Kill ${displayName(replicaId)}`): StoryButton {
   return createCommandButton(label, createKillCommand(replicaId));
 }
 
 export function createRestartButton(replicaId: ReplicaId): StoryButton {
-  return createCommandButton(`Restart ${shownName(replicaId)}`, { kind: "restart", replicaId });
+  return createCommandButton(`Restart ${displayName(replicaId)}`, { kind: "restart", replicaId });
 }
 
 export function createResumeButton(replicaId: ReplicaId): StoryButton {
-  return createCommandButton(`Resume ${shownName(replicaId)}`, { kind: "resume", replicaId });
+  return createCommandButton(`Resume ${displayName(replicaId)}`, { kind: "resume", replicaId });
 }
 
 /** Restarts a crashed replica or resumes a paused one. */
@@ -67,7 +67,7 @@ export function createRecoverButton({ replicaId, alive }: ReplicaSummary): Story
 }
 
 export function createAcceptWritesButton(replicaId: ReplicaId): StoryButton {
-  return createCommandButton(`Let ${shownName(replicaId)} accept writes`, { kind: "acceptWrites", replicaId });
+  return createCommandButton(`Let ${displayName(replicaId)} accept writes`, { kind: "acceptWrites", replicaId });
 }
 
 export function createHealButton(): StoryButton {
@@ -80,7 +80,7 @@ export function createIsolateButton(replicaId: ReplicaId, clients: readonly Clie
     replicaId,
     ...getClientsToIsolate(replicaId, clients).map(({ clientId }) => clientId),
   ];
-  return createRealTimeButton(`Isolate ${shownName(replicaId)}`, { kind: "partition", groups: [group] });
+  return createRealTimeButton(`Isolate ${displayName(replicaId)}`, { kind: "partition", groups: [group] });
 }
 
 /** Isolates a region's replicas together with their clients. */
@@ -118,7 +118,7 @@ export function createCompareRulesButton(label = "See who can find it"): StoryBu
 }
 
 export function createLeaderlessButton(): StoryButton {
-  return { label: "Switch to leaderless", action: { kind: "choose", mode: "leaderless" } };
+  return { label: "Switch to leaderless", action: { kind: "setMode", mode: "leaderless" } };
 }
 
 /** A button that shows in the space-time diagram why an event happened. */
@@ -128,7 +128,7 @@ export function createExplainButton(label: string, { at, sequence }: ClusterEven
 
 /** Asks how a write was lost, with a button that explains `lossEvent`. */
 export function suggestExplainingLoss(lossEvent: ClusterEvent): StorySuggestion {
-  return { question: "How could that happen?", step: createExplainButton("Explain the loss", lossEvent) };
+  return { question: "How could that happen?", button: createExplainButton("Explain the loss", lossEvent) };
 }
 
 export function createGuaranteesButton(): StoryButton {

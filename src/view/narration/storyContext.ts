@@ -10,7 +10,7 @@ import { type StoryHistory, selectStoryHistory } from "./storyHistory.ts";
 import type { StoryButton, StoryState, StorySuggestion } from "./storyTypes.ts";
 
 export interface StoryContext {
-  readonly facts: StoryState;
+  readonly state: StoryState;
   readonly run: RunConfig;
   readonly config: ClusterConfig;
   readonly health: ClusterHealth;
@@ -18,21 +18,21 @@ export interface StoryContext {
   readonly losses: LossCounts;
 }
 
-export function createStoryContext(facts: StoryState, run: RunConfig): StoryContext {
+export function createStoryContext(state: StoryState, run: RunConfig): StoryContext {
   const config = run.cluster;
   return {
-    facts,
+    state,
     run,
     config,
-    health: assessClusterHealth(facts, config),
-    history: selectStoryHistory(facts),
-    losses: countLostWrites(facts),
+    health: assessClusterHealth(state, config),
+    history: selectStoryHistory(state),
+    losses: countLostWrites(state),
   };
 }
 
 /** Poses a question that the run will answer by itself. A paused run gets a play button instead of `note`. */
-export function suggestWaiting({ facts }: StoryContext, question: string, note: string): StorySuggestion {
-  return facts.isPlaying ? { question, note } : { question, step: PLAY_BUTTON };
+export function suggestWaiting({ state }: StoryContext, question: string, note: string): StorySuggestion {
+  return state.isPlaying ? { question, note } : { question, button: PLAY_BUTTON };
 }
 
 /** If the user would wait longer than this in wall-clock time, the story offers faster playback. */
@@ -43,7 +43,7 @@ const CLIENT_FAILOVER_SECONDS = 2.5;
 
 /** Offers faster playback if `waitSeconds` virtual seconds would take longer than {@link MAX_WAIT_SECONDS}. */
 export function offerSpeedUp(
-  { facts: { playbackRate } }: StoryContext,
+  { state: { playbackRate } }: StoryContext,
   waitSeconds = CLIENT_FAILOVER_SECONDS,
 ): StoryButton | undefined {
   if (waitSeconds / playbackRate <= MAX_WAIT_SECONDS) return undefined;
@@ -58,10 +58,10 @@ export function offerSpeedUp(
  * match.
  */
 export function suggestWaitingForWrite(context: StoryContext, question: string, note: string): StorySuggestion {
-  const step = offerSpeedUp(context, CLIENT_FAILOVER_SECONDS + 1 / context.run.workload.writesPerSecond);
-  return step === undefined
+  const button = offerSpeedUp(context, CLIENT_FAILOVER_SECONDS + 1 / context.run.workload.writesPerSecond);
+  return button === undefined
     ? suggestWaiting(context, question, note)
-    : { question: "What happens to the next write?", step, note: "At this speed that may take a while." };
+    : { question: "What happens to the next write?", button, note: "At this speed that may take a while." };
 }
 
 /**

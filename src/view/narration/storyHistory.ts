@@ -30,8 +30,8 @@ const WORKLOAD_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
 ]);
 
 /** Selects the events up to the playhead, and the commands among them that changed the cluster. */
-export function selectStoryHistory({ feed, extent }: Pick<RunState, "feed" | "extent">): StoryHistory {
-  const events = feed.filter(({ sequence }) => sequence <= extent.lastSequence);
+export function selectStoryHistory({ eventFeed, extent }: Pick<RunState, "eventFeed" | "extent">): StoryHistory {
+  const events = eventFeed.filter(({ sequence }) => sequence <= extent.lastSequence);
   const executedCommands = events.flatMap((event): readonly ExecutedCommand[] => {
     const { fact } = event;
     if (fact.kind !== "commandDone" || WORKLOAD_COMMANDS.has(fact.command.kind)) return [];

@@ -4,7 +4,7 @@ import { type Address, type ClientId, isClient, type ReplicaId } from "../../bas
 import type { ClusterConfig } from "../../model/protocol/config/config.ts";
 import { metadataOf, replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
 import { countRequiredReplicas } from "../../model/protocol/replication/quorumSizes.ts";
-import { shownName } from "../names/shownNames.ts";
+import { displayName } from "../names/shownNames.ts";
 import { formatCount, formatList, formatNames, spellCount, truncateName } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 
@@ -58,19 +58,19 @@ type ClientRefs = readonly Pick<ClientSummary, "clientId">[];
 
 /** A client's display name, such as "client c1". */
 export function formatClientName(client: ClientId): string {
-  return `client ${shownName(client)}`;
+  return `client ${displayName(client)}`;
 }
 
 /** Lists replicas and clients by the names that they have on the stage. */
 export function formatStageNames(addresses: readonly Address[]): string {
-  return formatList(addresses.map((address) => (isClient(address) ? formatClientName(address) : shownName(address))));
+  return formatList(addresses.map((address) => (isClient(address) ? formatClientName(address) : displayName(address))));
 }
 
 /** Refers to clients by the replicas that they are attached to. */
 export function formatClientsByReplica(selectedClients: ClientRefs, clients: readonly ClientSummary[]): string {
   const ids = selectedClients.map(({ clientId }) => clientId);
   const homes = clients.filter(({ clientId }) => ids.includes(clientId)).map(({ homeReplica }) => homeReplica);
-  const homeNames = [...new Set(homes)].sort((a, b) => a - b).map((home) => `${shownName(home)}'s`);
+  const homeNames = [...new Set(homes)].sort((a, b) => a - b).map((home) => `${displayName(home)}'s`);
   return `${formatList(homeNames)} ${homes.length === 1 ? "client" : "clients"}`;
 }
 

@@ -7,42 +7,45 @@ import type { ReplicationMode } from "../../model/protocol/config/config.ts";
 import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
 import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import type { DiagramName } from "../../model/protocol/lessons/diagrams.ts";
-import type { Wait } from "../store/controller/countdowns.ts";
+import type { SkippableWait } from "../store/controller/countdowns.ts";
 import type { ViewState } from "../store/viewStore.ts";
 
 /** What a story button does. `view/controllers/storyActions.ts` performs it. */
 export type StoryAction =
-  /** Sends commands as one undo step. `isReal` then switches to real-time playback, and `isSlow` to slow motion. */
+  /**
+   * Sends commands as one undo step. `playsRealTime` then switches to real-time playback, and `playsSlowly` to slow
+   * motion.
+   */
   | {
-      readonly kind: "give";
+      readonly kind: "sendCommands";
       readonly commands: readonly [UserCommand, ...UserCommand[]];
-      readonly isReal?: true;
-      readonly isSlow?: true;
+      readonly playsRealTime?: true;
+      readonly playsSlowly?: true;
       /** The name of the undo step. */
       readonly name?: string;
       /** True if the commands name machines, whichever shard is shown. */
-      readonly isRouted?: true;
+      readonly namesMachines?: true;
     }
   /** Changes the replication mode, replaying the run if necessary. */
-  | { readonly kind: "choose"; readonly mode: ReplicationMode }
+  | { readonly kind: "setMode"; readonly mode: ReplicationMode }
   /** Replays the user's partition or crash at time `at` with a write quorum of `quorumSize`. */
-  | { readonly kind: "again"; readonly at: Micros; readonly quorumSize: number }
+  | { readonly kind: "replayWithQuorum"; readonly at: Micros; readonly quorumSize: number }
   /** Searches on `replicaId` for the product whose write was acknowledged in event `sequence`. */
   | { readonly kind: "search"; readonly replicaId: ReplicaId; readonly sequence: number }
   /** Closes the search panel and returns to the main story. */
   | { readonly kind: "closePanel" }
   | { readonly kind: "why"; readonly question: WhyQuestion }
   /** Jumps to where a guarantee was violated. */
-  | { readonly kind: "showBreak"; readonly verdict: VerdictName }
+  | { readonly kind: "showViolation"; readonly verdict: VerdictName }
   | { readonly kind: "open"; readonly dialog: "verdicts" | "lessons" }
   | { readonly kind: "compareRules" }
   | { readonly kind: "showDiagram"; readonly diagram: DiagramName }
   /** Partitions the network for three seconds while both sides update the same product. */
-  | { readonly kind: "writeTwice" }
+  | { readonly kind: "createConflict" }
   /** Shows one shard on the stage, or the overview if `shard` is undefined. */
   | { readonly kind: "showShard"; readonly shard: number | undefined }
   /** Advances the run to just after the countdown ends. */
-  | { readonly kind: "skip"; readonly countdown: Wait }
+  | { readonly kind: "skip"; readonly countdown: SkippableWait }
   /** Moves the playhead to `at`, and pauses there. */
   | { readonly kind: "seek"; readonly at: Micros }
   | { readonly kind: "showDrill" }
@@ -59,7 +62,7 @@ export interface StoryButton {
 }
 
 /** Something in the past that a story still mentions, so that the stage continues to draw it. */
-export interface StoryTrace {
+export interface StageMarks {
   /** The sides of a partition that has healed. */
   readonly healedGroups?: readonly (readonly Address[])[];
   /** The number of lost writes, and the only replica that had them. */
@@ -68,7 +71,7 @@ export interface StoryTrace {
 
 /** One story: what happened, why, and a question with a button to try something next. */
 export interface Story {
-  readonly sentence: string;
+  readonly headline: string;
   readonly reason: string;
   /** The failed requests that this story accounts for. `failingClientStories.ts` replaces it while others fail. */
   readonly explainedFailures?:
@@ -81,12 +84,12 @@ export interface Story {
   /** A second button, which shows something that explains the reason. */
   readonly secondaryButton?: StoryButton;
   readonly question?: string;
-  readonly step?: StoryButton;
+  readonly button?: StoryButton;
   /** The replica that the story is about. A search starts from its client. */
   readonly subjectId?: ReplicaId;
   /** True when the logs on the stage show what the sentence says. Their cells then show term numbers. */
   readonly showsLogTerms?: true;
-  readonly trace?: StoryTrace;
+  readonly stageMarks?: StageMarks;
   /** True if the sentence says that writes are at risk. The counters are then amber even before the first such write. */
   readonly warnsOfLoss?: true;
   /** True if the reason says how to prevent a loss. A run from the drill then ends with it. */
@@ -98,7 +101,7 @@ export interface Story {
 }
 
 /** The end of a story: a question with the button that answers it, or a note. */
-export type StorySuggestion = Pick<Story, "question" | "step" | "subjectId" | "note" | "alternativeButton">;
+export type StorySuggestion = Pick<Story, "question" | "button" | "subjectId" | "note" | "alternativeButton">;
 
 export type StoryState = Pick<
   ViewState,
@@ -106,10 +109,10 @@ export type StoryState = Pick<
   | "clients"
   | "disconnectedLinks"
   | "config"
-  | "feed"
-  | "feedOmitted"
+  | "eventFeed"
+  | "droppedEventCount"
   | "virtualNow"
-  | "failure"
+  | "runError"
   | "loadProgress"
   | "extent"
   | "counters"
@@ -128,4 +131,6 @@ export type StoryState = Pick<
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "sharded" | "membership" | "groups" | "controller" | "metadata" | "modes" | "currentBranch">>;
+  Partial<
+    Pick<ViewState, "sharded" | "membership" | "groups" | "controller" | "metadata" | "modeResults" | "currentBranch">
+  >;

@@ -65,7 +65,7 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, 
     lacksFollowers: status.lacksFollowers,
     ...(status.dropped && { dropped: status.dropped }),
     ...(status.awaited && { awaited: status.awaited }),
-    ...(controller && { logEnd: { term: frame.lastLogTerm, logIndex: frame.lastLogIndex } }),
+    ...(controller && { lastLogVersion: { term: frame.lastLogTerm, logIndex: frame.lastLogIndex } }),
     ...(status.appliedTo.logIndex < 0 && { isEmpty: true }),
     disk: frame.disk,
     hints: frame.leaderless?.hints ?? [],
@@ -85,7 +85,7 @@ function summarizeClient(
     clientId,
     homeReplica,
     ...(region !== undefined && { region }),
-    strandedAt: hasWrites ? writesTo.find(isSilent) : undefined,
+    strandedOn: hasWrites ? writesTo.find(isSilent) : undefined,
     missedWrite,
   };
 }
@@ -111,19 +111,19 @@ function trimOlderEvents(events: readonly ClusterEvent[]) {
   };
 }
 
-type Feed = Pick<RunState, "feed" | "feedOmitted" | "lacksElections">;
+type Feed = Pick<RunState, "eventFeed" | "droppedEventCount" | "lacksElections">;
 
 function appendToFeed(before: RunState, batch: FrameBatch): Feed {
-  const feedOmitted = before.feedOmitted + batch.eventsOmitted;
+  const droppedEventCount = before.droppedEventCount + batch.eventsOmitted;
   const lacksElections = before.lacksElections || batch.eventsOmitted > 0;
-  if (batch.events.length === 0) return { feed: before.feed, feedOmitted, lacksElections };
-  const events = [...before.feed, ...batch.events];
-  if (events.length <= MAX_RECENT_EVENTS) return { feed: events, feedOmitted, lacksElections };
+  if (batch.events.length === 0) return { eventFeed: before.eventFeed, droppedEventCount, lacksElections };
+  const events = [...before.eventFeed, ...batch.events];
+  if (events.length <= MAX_RECENT_EVENTS) return { eventFeed: events, droppedEventCount, lacksElections };
   const { older, ...omissions } = trimOlderEvents(events.slice(0, -MAX_RECENT_EVENTS));
-  const feed = [...older, ...events.slice(-MAX_RECENT_EVENTS)];
+  const eventFeed = [...older, ...events.slice(-MAX_RECENT_EVENTS)];
   return {
-    feed,
-    feedOmitted: feedOmitted + events.length - feed.length,
+    eventFeed,
+    droppedEventCount: droppedEventCount + events.length - eventFeed.length,
     lacksElections: lacksElections || omissions.lacksElections,
   };
 }
@@ -131,17 +131,17 @@ function appendToFeed(before: RunState, batch: FrameBatch): Feed {
 /** Events that may get a mark on the timeline. Of repeated elections without a result, only the first one counts. */
 function selectMarkerEvents(before: RunState, { events }: FrameBatch): readonly ClusterEvent[] {
   if (!events.some(({ fact }) => fact.kind === "electionStarted")) return events;
-  const repeated = findRepeatedElections([...before.feed, ...events]);
+  const repeated = findRepeatedElections([...before.eventFeed, ...events]);
   return events.filter((event) => !repeated.has(event));
 }
 
 function truncateAtBranch(
-  before: Pick<RunState, "feed" | "lanes">,
+  before: Pick<RunState, "eventFeed" | "lanes">,
   branchStart: BranchStart,
-): Pick<RunState, "feed" | "lanes"> {
-  const feed = before.feed.filter((event) => isBeforeBranch(branchStart, event));
+): Pick<RunState, "eventFeed" | "lanes"> {
+  const feed = before.eventFeed.filter((event) => isBeforeBranch(branchStart, event));
   return {
-    feed: feed.length === before.feed.length ? before.feed : feed,
+    eventFeed: feed.length === before.eventFeed.length ? before.eventFeed : feed,
     lanes: truncateLanes(before.lanes, branchStart),
   };
 }
@@ -174,7 +174,7 @@ function shardFacts(before: RunState & ShardSelection, frame: Frame) {
     requests: keepIfEqual(before.requests, (totals && sharded?.requests) ?? frame.requests),
     doomedWrites: totals?.doomedWrites ?? doomedWrites,
     pendingLosses: (totals ?? frame).pendingLosses,
-    modes: keepIfEqual(before.modes, sumModeCounts(isOverview ? sharded.shards : [frame])),
+    modeResults: keepIfEqual(before.modeResults, sumModeCounts(isOverview ? sharded.shards : [frame])),
     stranded: keepIfEqual(before.stranded, (totals ?? frame).stranded),
     verdicts: keepIfEqual(before.verdicts, totals?.verdicts ?? verdicts),
     disconnectedLinks: keepIfEqual(before.disconnectedLinks, totals?.disconnectedLinks ?? disconnectedLinks),
@@ -219,7 +219,7 @@ export function extractFrameState(before: RunState & ShardSelection, fullFrame: 
     stepOutcome: keepIfEqual(before.stepOutcome, frame.stepOutcome),
     receipts: keepIfEqual(before.receipts, frame.receipts),
     searches: keepIfEqual(before.searches, frame.searches),
-    failure: keepIfEqual(before.failure, frame.failure),
+    runError: keepIfEqual(before.runError, frame.runError),
     loadProgress: keepIfEqual(before.loadProgress, frame.loadProgress),
     preview: frame.preview,
     indexProgress: keepIfEqual(before.indexProgress, frame.indexProgress),
@@ -304,11 +304,11 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
   };
 }
 
-type History = Pick<RunState, "feed" | "feedOmitted" | "lacksElections" | "lanes" | "peaks">;
+type History = Pick<RunState, "eventFeed" | "droppedEventCount" | "lacksElections" | "lanes" | "peaks">;
 
 function noHistory(): History {
   const peaks = { stale: 0, empty: 0, failedWrites: 0, lag: 0 };
-  return { feed: [], feedOmitted: 0, lacksElections: false, lanes: EMPTY_LANES, peaks };
+  return { eventFeed: [], droppedEventCount: 0, lacksElections: false, lanes: EMPTY_LANES, peaks };
 }
 
 /** Keeps the history of a shard while another shard or a preview is shown, because each event comes only once. */
@@ -321,8 +321,8 @@ class HistoryCache {
       this.#byShard.clear();
       return noHistory();
     }
-    const { feed, feedOmitted, lacksElections, lanes, peaks } = state;
-    const history = { feed, feedOmitted, lacksElections, lanes, peaks };
+    const { eventFeed, droppedEventCount, lacksElections, lanes, peaks } = state;
+    const history = { eventFeed, droppedEventCount, lacksElections, lanes, peaks };
     const [shownShard, next] = [getShownShard(state), getShownShard(frame)];
     const isSame = shownShard === next && frame.preview === state.preview;
     if (!isSame && state.preview === undefined) this.#byShard.set(shownShard, history);
@@ -351,7 +351,7 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
     const newLanes = appendLanes(base.lanes, { ...batch, events: selectMarkerEvents(base, batch), leaderships });
     const feed = appendToFeed(base, batch);
     const { conflict } = batch.frame;
-    const lanes = conflict === undefined ? newLanes : addConflictMarks(newLanes, conflict, feed.feed);
+    const lanes = conflict === undefined ? newLanes : addConflictMarks(newLanes, conflict, feed.eventFeed);
     const isSearchUndone = batch.branchPoint !== undefined && batch.branchPoint.at < (before.comparison?.at ?? 0);
     const reset = isNewRun ? resetUiForNewRun(before, batch.frame) : {};
     const frameState = extractFrameState({ ...before, ...reset }, batch.frame);

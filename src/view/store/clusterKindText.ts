@@ -12,7 +12,7 @@ export interface ClusterKindText {
   /** The first fault suggested to the user, with its keyboard shortcut. */
   readonly firstFault: string;
   /** The replica that receives a write. */
-  readonly writesAt: string;
+  readonly writeTarget: string;
   /** Texts for a replica that refuses writes but continues otherwise. */
   readonly refusal: {
     readonly order: string;
@@ -44,7 +44,7 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
   led: {
     name: "a cluster with a leader",
     firstFault: "Kill the leader (K)",
-    writesAt: "the leader",
+    writeTarget: "the leader",
     refusal: {
       order: "Reject writes",
       state: "Rejects replicated writes",
@@ -62,7 +62,7 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
   leaderless: {
     name: "a leaderless cluster",
     firstFault: "Partition the network (P)",
-    writesAt: "a replica in the first region",
+    writeTarget: "a replica in the first region",
     refusal: {
       order: "Reject writes",
       state: "Rejects writes",

@@ -4,7 +4,7 @@ import { formatList } from "../../base/formatText.ts";
 import { formatDuration } from "../../base/formatTime.ts";
 import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { type Micros, toMillis, toSeconds } from "../../base/units.ts";
-import { shownName } from "../names/shownNames.ts";
+import { displayName } from "../names/shownNames.ts";
 
 export { formatCount, formatList, formatPercent } from "../../base/formatText.ts";
 
@@ -35,7 +35,7 @@ export function formatNames(addresses: readonly Address[], joint = "and"): strin
 
 /** A name for use inside a sentence: "r1", "the controller". */
 export function formatAddress(address: Address): string {
-  return address === CONTROLLER ? "the controller" : shownName(address);
+  return address === CONTROLLER ? "the controller" : displayName(address);
 }
 
 const smallNumbers = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];

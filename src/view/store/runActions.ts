@@ -5,10 +5,10 @@ import type { StateChange, Transitions } from "./uiState.ts";
 export const runActions = {
   /** Shows the error banner after the session could not return a frame. The next request may succeed. */
   frameFailed: (state, message: string): StateChange => {
-    const { failure, virtualNow, config } = state;
-    if (failure !== undefined) return state;
+    const { runError, virtualNow, config } = state;
+    if (runError !== undefined) return state;
     return {
-      failure: { replicaId: undefined, at: virtualNow, seed: config?.seed ?? 0, message, trace: [] },
+      runError: { replicaId: undefined, at: virtualNow, seed: config?.seed ?? 0, message, trace: [] },
       isPlaying: false,
     };
   },

@@ -14,11 +14,11 @@ import type {
   Counters,
   DisconnectedLink,
   EmbeddingFrame,
-  Failure,
   IndexBuildProgress,
   Leadership,
   MembershipFrame,
   RandomFaultsFrame,
+  RunError,
   RunExtent,
   RunLoadProgress,
   SearchQualityCounts,
@@ -79,7 +79,7 @@ export interface ReplicaSummary {
   /** The followers, if any, that this leader has stopped waiting for without the controller's consent. */
   readonly dropped?: readonly ReplicaId[] | undefined;
   /** The last entry in the log. Set only with a controller, where an operator may have to choose a leader. */
-  readonly logEnd?: Version;
+  readonly lastLogVersion?: Version;
   /** Set while the replica lacks even the initial data, because it is new or has lost its disk. */
   readonly isEmpty?: true;
   /** Faults of the replica's disk, whether the replica has noticed them or not. */
@@ -96,7 +96,7 @@ export interface ClientSummary {
   readonly homeReplica: ReplicaId;
   readonly region?: string;
   /** The replica to which the client sends its writes, if it is down or unreachable; undefined when writes arrive. */
-  readonly strandedAt: ReplicaId | undefined;
+  readonly strandedOn: ReplicaId | undefined;
   /** A write by this client that its last answer did not contain; undefined when nothing was missing. */
   readonly missedWrite: MissedWrite | undefined;
 }
@@ -179,7 +179,7 @@ export interface PeakMetrics {
 export interface RunState {
   /** Id of the run on this page; 0 before the first frame. */
   readonly runId: number;
-  /** Set if the cluster is sharded. `replicas`, `feed` and `lanes` then describe the displayed shard. */
+  /** Set if the cluster is sharded. `replicas`, `eventFeed` and `lanes` then describe the displayed shard. */
   readonly sharded: ShardedClusterFrame | undefined;
   /** The names of the displayed shard's replicas, including those that join or move after the playhead. */
   readonly shardNames: ShardNames;
@@ -204,7 +204,7 @@ export interface RunState {
   readonly doomedWrites: number;
   readonly pendingLosses: number;
   /** The modes that the run has used. The current mode comes last. */
-  readonly modes: readonly ModeResult[];
+  readonly modeResults: readonly ModeResult[];
   /** In the shard overview, the total of all shards, without holders. */
   readonly stranded: StrandedWrites | undefined;
   /** Counts of good, outdated and missing answers to clients' searches; undefined when they are not counted. */
@@ -239,12 +239,12 @@ export interface RunState {
    * The last {@link MAX_RECENT_EVENTS} events plus important older events, oldest first. Includes events after the
    * playhead.
    */
-  readonly feed: readonly ClusterEvent[];
+  readonly eventFeed: readonly ClusterEvent[];
   /** Number of older events that were dropped from the feed. */
-  readonly feedOmitted: number;
+  readonly droppedEventCount: number;
   /** True when elections may be among the dropped events. */
   readonly lacksElections: boolean;
-  readonly failure: Failure | undefined;
+  readonly runError: RunError | undefined;
   /** Another run that is being computed and will replace this one. */
   readonly loadProgress: RunLoadProgress | undefined;
   /** Set while this state describes a what-if preview instead of the real run. */
@@ -277,7 +277,7 @@ export function createEmptyRunState(): RunState {
     requests: undefined,
     doomedWrites: 0,
     pendingLosses: 0,
-    modes: [],
+    modeResults: [],
     stranded: undefined,
     searchQuality: undefined,
     peaks: { stale: 0, empty: 0, failedWrites: 0, lag: 0 },
@@ -299,10 +299,10 @@ export function createEmptyRunState(): RunState {
     conflict: undefined,
     receipts: [],
     searches: [],
-    feed: [],
-    feedOmitted: 0,
+    eventFeed: [],
+    droppedEventCount: 0,
     lacksElections: false,
-    failure: undefined,
+    runError: undefined,
     loadProgress: undefined,
     preview: undefined,
     indexProgress: undefined,

@@ -1,7 +1,7 @@
 // Simulates 300 phones, the server and the presenter's tally over a lossy network.
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
-import { nextBelow, nextChance, rngStream } from "../../../src/base/rng.ts";
+import { nextChance, randomIntBelow, rngStream } from "../../../src/base/rng.ts";
 import { ClassServerState, type Phone } from "../../../src/cli/classroom/classServerState.ts";
 import type { AskedQuestion, Ballot, PhoneAnswer } from "../../../src/data/classroom/classMessages.ts";
 import { MAX_PHONES, PRESENCE_TIMEOUT_MS } from "../../../src/data/classroom/limits.ts";
@@ -34,7 +34,7 @@ if (!isLectureId(lecture)) throw new Error("That should be an id.");
 const NEW_LECTURE: Lecture = {
   id: lecture,
   isBlack: false,
-  began: 0,
+  beganAt: 0,
   timedLesson: undefined,
   timetableStart: undefined,
   votes: {},
@@ -106,17 +106,18 @@ function playVote(hall: SimulatedClass, seed: number, round: number): void {
   const rng = rngStream(seed, round);
   for (let step = 0; step < 3_000; step += 1) {
     hall.now += 20;
-    const student = hall.people[nextBelow(rng, MAX_PHONES)];
+    const student = hall.people[randomIntBelow(rng, MAX_PHONES)];
     if (student === undefined) throw new Error("Nobody sits there.");
     if (step === 1_500) hall.restart();
     if (step % 100 === 0) hall.readRoster();
     if (nextChance(rng, 0.3)) hall.sleep(student);
     else if (nextChance(rng, 0.5)) hall.wake(student);
     // A phone without a connection still shows the last question that it has heard.
-    if (nextChance(rng, 0.2)) student.voter = selectAnswer(student.voter, nextBelow(rng, 3));
+    if (nextChance(rng, 0.2)) student.voter = selectAnswer(student.voter, randomIntBelow(rng, 3));
     const answer = getUnsentAnswer(student.voter);
     // A message is lost, arrives, or arrives twice.
-    for (let times = nextBelow(rng, 3); answer !== undefined && times > 0; times -= 1) hall.deliver(student, answer);
+    for (let times = randomIntBelow(rng, 3); answer !== undefined && times > 0; times -= 1)
+      hall.deliver(student, answer);
   }
 }
 

@@ -12,7 +12,7 @@ import { findTradeOffs } from "../../../src/data/comparison/tradeOffs.ts";
 import { caseCount } from "../../support/cases.ts";
 
 const CALM: ComparedCase = {
-  ...{ name: "", acknowledged: 100, answers: 100, lostAfterTimeout: 0, risk: undefined, recovered: 0, stalled: 0 },
+  ...{ name: "", acknowledged: 100, answerCount: 100, lostAfterTimeout: 0, risk: undefined, recovered: 0, stalled: 0 },
   ...{ lost: 0, discarded: 0, missing: 0, failedWrites: 0, failedReads: 0, writeOutage: 0, readOutage: 0, stale: 0 },
   ...{ writeP50: 20, writeP99: 40, readP50: 20, readP99: 40 },
 };
@@ -38,7 +38,7 @@ describe("the rule", () => {
   /** Eleven equal seeds and an outlier, which a sign test alone would overlook. */
   const anySeeds = fc.tuple(anyFigures, anyFigures).map(([usual, outlier]) => ({
     ...Object.fromEntries(keys.map((key) => [key, 11 * (usual[key] ?? 0) + (outlier[key] ?? 0)])),
-    seeds: [outlier, ...Array.from({ length: 11 }, () => usual)],
+    figuresBySeed: [outlier, ...Array.from({ length: 11 }, () => usual)],
   }));
   const anyCases = fc.oneof(singleRuns, fc.array(anySeeds, { minLength: 2, maxLength: 4 }).map(buildCases));
   const isNoWorse = (one: ComparisonFigures, cases: readonly ComparisonFigures[], factor = 1) =>
@@ -111,7 +111,7 @@ describe("the sentences", () => {
   });
 
   it("say that a case served nothing, and do not let it win even if its requests are only open", () => {
-    expect(conclude({ lost: 5, lostAfterTimeout: 2 }, { acknowledged: 0, answers: 0, writeP50: null })).toEqual([
+    expect(conclude({ lost: 5, lostAfterTimeout: 2 }, { acknowledged: 0, answerCount: 0, writeP50: null })).toEqual([
       "No case is clearly best here.",
       "Durability: B has no lost writes (against 5). B acknowledged no writes at all. Some lost writes were acknowledged only after their timeout: 2 of 5 with A.",
       "Availability: B answered no reads or searches at all.",

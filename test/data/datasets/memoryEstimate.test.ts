@@ -9,7 +9,7 @@ import {
 } from "../../../src/data/datasets/memoryEstimate.ts";
 import type { ImportedDataset } from "../../../src/model/protocol/dataset.ts";
 import { extendGraph } from "../../../src/model/vector/hnswCache.ts";
-import { createJournal } from "../../../src/model/vector/hnswInsertionLog.ts";
+import { createInsertionLog } from "../../../src/model/vector/hnswInsertionLog.ts";
 import { caseCount } from "../../support/cases.ts";
 import { clusteredItems } from "../../support/clusteredVectors.ts";
 
@@ -25,7 +25,7 @@ describe("the memory estimate", () => {
       [1_500, 40, 16],
     ];
     for (const [rows, dimension, m] of weighed.slice(0, caseCount(3, 1))) {
-      const journal = createJournal(clusteredItems(rows, dimension, rows), rngStream(1, 1));
+      const journal = createInsertionLog(clusteredItems(rows, dimension, rows), rngStream(1, 1));
       const graph = extendGraph(journal, { m, efConstruction: 2 * m }, Number.POSITIVE_INFINITY);
       const share = (graph?.bytes ?? 0) / (estimateIndexBytes(rows, dimension, 1, { m, replicas: "all" }) / 2);
       expect(share, `${rows} of ${dimension}, M ${m}`).toBeGreaterThan(0.7);

@@ -5,7 +5,7 @@ import { digestOfTable } from "../../../src/data/datasets/digests.ts";
 import type { LoadedTable } from "../../../src/data/datasets/loadedDatasets.ts";
 import { tryNormalize } from "../../../src/data/embeddings/embedding.ts";
 import { readDataFile } from "../../../src/data/importing/dataFile.ts";
-import { pickFileChoices } from "../../../src/data/importing/fileChoices.ts";
+import { pickParseOptions } from "../../../src/data/importing/fileChoices.ts";
 import { nameSavedFile, saveWithVectors } from "../../../src/data/importing/savedVectors.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import { lexicalEmbedder } from "../../../src/data/texts/textEmbedder.ts";
@@ -26,11 +26,11 @@ async function save(table: LoadedTable, edit = (text: string): string => text): 
 }
 
 async function expectRoundTrip(table: LoadedTable, edit?: (text: string) => string): Promise<void> {
-  const read = await readDataFile("renamed.txt", await save(table, edit), pickFileChoices(table.data));
+  const read = await readDataFile("renamed.txt", await save(table, edit), pickParseOptions(table.data));
   if (!read.ok) throw new Error(read.problem.message);
   expect(read.table).toMatchObject({ ids: table.ids, texts: table.texts, data: { digest: table.data.digest } });
   expect(Buffer.from(read.table.vectors.buffer).equals(Buffer.from(table.vectors.buffer))).toBe(true);
-  expect(pickFileChoices(read.table.data)).toEqual({ queryEmbedder: table.data.embedder });
+  expect(pickParseOptions(read.table.data)).toEqual({ queryEmbedder: table.data.embedder });
 }
 
 describe("a file saved with vectors", () => {

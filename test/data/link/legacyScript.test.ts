@@ -15,7 +15,7 @@ function reopenAsLegacy(inputs: RunInputs, lesson: string | undefined, modelVers
   const released = { ...clearScriptMarks(inputs), modelVersion };
   const content: RunContent = {
     inputs: released,
-    moment: { at: seconds(5), events: undefined, hash: undefined },
+    moment: { at: seconds(5), eventCount: undefined, hash: undefined },
     speed: 1,
     isPlaying: false,
     lesson,

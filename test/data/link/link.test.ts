@@ -19,7 +19,7 @@ import { anyInputs } from "../../support/runArbitraries.ts";
 function contentOf(inputs: RunInputs, parts: Partial<RunContent> = {}): RunContent {
   return {
     inputs,
-    moment: { at: seconds(12), events: 4_321, hash: "0123456789abcdef" },
+    moment: { at: seconds(12), eventCount: 4_321, hash: "0123456789abcdef" },
     speed: 0.05,
     isPlaying: false,
     lesson: undefined,
@@ -56,7 +56,7 @@ const anyContent = fc
   .map(({ inputs, other, at, events, speed, playing, name, kept }) => {
     const shared = [...inputs.commands.slice(0, kept), { at: seconds(700), command: { kind: "heal" } as const }];
     return contentOf(inputs, {
-      moment: { at, events, hash: "00ff00ff00ff00ff" },
+      moment: { at, eventCount: events, hash: "00ff00ff00ff00ff" },
       speed,
       isPlaying: playing,
       lesson: "two-am",
@@ -103,7 +103,9 @@ describe("a link", () => {
   });
 
   it("carries a three-minute lesson of twenty actions in at most 2 KB", () => {
-    const content = contentOf(lessonRun(), { moment: { at: seconds(180), events: 91_234, hash: "7f3ac21e00d1b52a" } });
+    const content = contentOf(lessonRun(), {
+      moment: { at: seconds(180), eventCount: 91_234, hash: "7f3ac21e00d1b52a" },
+    });
     const address = `https://example.org/replicascope/#${linkFragment(content)}`;
     expect(content.inputs.commands).toHaveLength(20);
     expect(address.length).toBeLessThanOrEqual(2_048);
@@ -114,7 +116,7 @@ describe("a link", () => {
     const dataset = datasetByName("products");
     const at = seconds(caseCount(45, 15));
     const hash = hashText(replay(inputs, dataset, at).state.hash);
-    const there = opened(readLink(linkFragment(contentOf(inputs, { moment: { at, events: undefined, hash } }))));
+    const there = opened(readLink(linkFragment(contentOf(inputs, { moment: { at, eventCount: undefined, hash } }))));
     expect(hashText(replay(there.inputs, dataset, there.moment.at).state.hash)).toBe(there.moment.hash);
   });
 });

@@ -33,7 +33,7 @@ function searching(config: RunConfig, text: string, hasWords = true): RunInputs 
 }
 
 function linkOf(inputs: RunInputs): string {
-  const moment = { at: seconds(2), events: undefined, hash: undefined };
+  const moment = { at: seconds(2), eventCount: undefined, hash: undefined };
   const unset = { lesson: undefined, panel: undefined, view: undefined, branch: undefined };
   return linkFragment({ inputs, moment, speed: 1, isPlaying: false, branches: [], ...unset });
 }

@@ -1,5 +1,5 @@
 /** Contrastive training: each text should be closer to its partner than to any other text in the batch. */
-import { nextBelow, type RngState, rngStream } from "../../../src/base/rng.ts";
+import { type RngState, randomIntBelow, rngStream } from "../../../src/base/rng.ts";
 import { dot, type Gradients, type TextVector, transposed, type WordVectors, weightedSum } from "./wordVectors.ts";
 
 /** Two texts that belong together, each as the positions of its words in the table. */
@@ -27,7 +27,7 @@ export function trainPairs(vectors: WordVectors, pairs: readonly WordPair[]): vo
 function shuffled(pairs: readonly WordPair[], chance: RngState): readonly WordPair[] {
   const order = [...pairs];
   for (let at = order.length - 1; at > 0; at -= 1) {
-    const other = nextBelow(chance, at + 1);
+    const other = randomIntBelow(chance, at + 1);
     const [one, two] = [order[at], order[other]];
     if (one !== undefined && two !== undefined) [order[at], order[other]] = [two, one];
   }

@@ -2,7 +2,7 @@
  * Fine-tunes word vectors on synthetic queries, moving each query towards the products that `wordRelevance.ts` scores
  * highly. Pair training continues alongside, so that words unrelated to the catalogue do not drift.
  */
-import { nextBelow, nextFraction, type RngState, rngStream } from "../../../src/base/rng.ts";
+import { nextFraction, type RngState, randomIntBelow, rngStream } from "../../../src/base/rng.ts";
 import { LEXICAL_WEIGHT } from "../../../src/data/wordVectors/hybridEmbedding.ts";
 import type { LexicalSimilarity } from "./lexicalSimilarity.ts";
 import { addPairGradients, BATCH_SIZE, type WordPair } from "./pairTraining.ts";
@@ -84,9 +84,9 @@ function createQuerySampler({ fits, shares, products }: QueryTrainingData, chanc
     );
   });
   return () => {
-    const urn = fitting[nextBelow(chance, fitting.length)] ?? anybody;
-    const telling = Array.from({ length: 1 + nextBelow(chance, 3) }, () => urn.draw(chance));
-    const others = Array.from({ length: nextBelow(chance, 4) }, () => anybody.draw(chance));
+    const urn = fitting[randomIntBelow(chance, fitting.length)] ?? anybody;
+    const telling = Array.from({ length: 1 + randomIntBelow(chance, 3) }, () => urn.draw(chance));
+    const others = Array.from({ length: randomIntBelow(chance, 4) }, () => anybody.draw(chance));
     return [...new Set([...telling, ...others])];
   };
 }
@@ -134,7 +134,7 @@ export function trainOnQueries(vectors: WordVectors, lessons: QueryTrainingData)
     const slopes: Gradients = new Map();
     addQueryGradients(slopes, vectors, Array.from({ length: BATCH_SIZE }, ask), lessons);
     const pairs = Array.from({ length: BATCH_SIZE }, (): WordPair => {
-      return lessons.pairs[nextBelow(chance, lessons.pairs.length)] ?? [[], []];
+      return lessons.pairs[randomIntBelow(chance, lessons.pairs.length)] ?? [[], []];
     });
     addPairGradients(slopes, vectors, pairs, PAIR_LOSS_WEIGHT);
     const rate = LEARNING_RATE * (1 - step / STEPS);

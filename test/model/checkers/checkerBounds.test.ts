@@ -11,7 +11,7 @@ const versionAt = (index: number): Version => ({ term: term(1), logIndex: logInd
 
 it("judges the oldest of 10,000 open reads", () => {
   const sessions = new SessionChecker();
-  sessions.acknowledged(clientId(2), "tent", versionAt(2));
+  sessions.recordWrite(clientId(2), "tent", versionAt(2));
   for (let request = 1; request <= 10_000; request += 1) sessions.beginRead(ZERO, client, request, "tent");
   expect(sessions.checkAnswer(client, 1, versionAt(1), versionAt(1))).toMatchObject([{ name: "FreshReads" }]);
 });
@@ -19,6 +19,12 @@ it("judges the oldest of 10,000 open reads", () => {
 it("knows of which entries it has forgotten the reads", () => {
   const tracker = new DirtyReadTracker();
   for (let index = 1; index <= 4_097; index += 1)
-    tracker.recordRead({ client, itemId: "tent", version: versionAt(index), askedAt: ZERO, answeredBy: replicaId(1) });
+    tracker.recordRead({
+      client,
+      itemId: "tent",
+      version: versionAt(index),
+      startedAt: ZERO,
+      answeredBy: replicaId(1),
+    });
   expect([1, 2].map((index) => tracker.mayHaveForgotten([{ index: logIndex(index) }]))).toEqual([true, false]);
 });

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, logIndex, replicaId, replicaIds, term } from "../../../src/base/ids.ts";
-import { nextBelow, nextBetween, rngStream, Stream } from "../../../src/base/rng.ts";
+import { nextBetween, randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
@@ -171,19 +171,19 @@ describe("random mode switches with crashes, pauses and partitions", () => {
   it.each(Array.from({ length: caseCount(30, 2) }, (_, ordinal) => ordinal + 1))(
     "break no guarantee, seed %i",
     (seed) => {
-      const rng = rngStream(seed, Stream.faults, 47);
+      const rng = rngStream(seed, StreamKind.faults, 47);
       const workload = { readsPerSecond: 60, writesPerSecond: 40 };
       const run = createRun(seed, { readPolicy: "linearizable" }, workload);
       const ids = replicaIds(3);
       while (run.state.now < seconds(12)) {
         run.runUntil(addTime(run.state.now, millis(nextBetween(rng, 1, 600))));
-        const replica = assertDefined(ids[nextBelow(rng, ids.length)], "a replica");
+        const replica = assertDefined(ids[randomIntBelow(rng, ids.length)], "a replica");
         const choices: readonly Command[] = [
           asynchronous,
           quorum,
           quorum,
           { kind: "setMode", mode: "synchronous" },
-          { kind: "setDegrade", synchronousDegrades: nextBelow(rng, 2) === 0 },
+          { kind: "setDegrade", synchronousDegrades: randomIntBelow(rng, 2) === 0 },
           { kind: "setQuorum", writeQuorum: nextBetween(rng, 1, 3), readQuorum: 2 },
           { kind: "crash", replicaId: replica },
           { kind: "crash", replicaId: replica },
@@ -197,7 +197,7 @@ describe("random mode switches with crashes, pauses and partitions", () => {
           { kind: "heal" },
           { kind: "heal" },
         ];
-        run.command(assertDefined(choices[nextBelow(rng, choices.length)], "a choice"));
+        run.command(assertDefined(choices[randomIntBelow(rng, choices.length)], "a choice"));
       }
       expect(Object.entries(broken(run)).filter(([, because]) => because === "promised")).toEqual([]);
     },

@@ -242,7 +242,7 @@ describe("a silent replica", () => {
     expect(targets(client.ask(read, millis(2_300)))).toEqual([r1]);
     // The backoff resets to 5 s.
     while (client.state.openOperations.length > 0) client.timer();
-    expect(client.state.backoffs[0]).toEqual({ until: millis(9_300), silences: 1, isVoter: true, isDown: false });
+    expect(client.state.backoffs[0]).toEqual({ until: millis(9_300), silenceCount: 1, isVoter: true, isDown: false });
   });
 });
 

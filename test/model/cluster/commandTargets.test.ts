@@ -59,7 +59,7 @@ describe("a user command on the leader", () => {
     const run = withMonitor(new InlineRun(config, dataset));
     run.runUntil(seconds(5));
     const leader = leadingMember(run.state, undefined)?.id;
-    const other = run.state.members.find(({ id }) => id !== leader)?.id;
+    const other = run.state.replicas.find(({ id }) => id !== leader)?.id;
     if (leader === undefined || other === undefined) throw new Error("nobody leads");
     const give = (command: Command) => run.command(toRecordedCommand(run.state, command));
     give({ kind: "crash", replicaId: leader });
@@ -138,7 +138,7 @@ describe("a user command on the leader", () => {
     run.runUntil(seconds(3));
     const leader = assertDefined(leadingMember(run.state, undefined), "a leader").id;
     const other = assertDefined(
-      run.state.members.find(({ id }) => id !== leader),
+      run.state.replicas.find(({ id }) => id !== leader),
       "a follower",
     ).id;
     run.command({ kind: "aimed", aim: "leader", label: 1, verb: { kind: "slow", factor: 2 }, was: other });

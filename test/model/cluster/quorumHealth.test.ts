@@ -8,7 +8,7 @@ it("counts connected voters from the leader, unless the leader has lost its majo
   const { watched } = aCluster({ replicas: 3, seed: 1 }).withLeader(r1);
   for (const to of [r2, r3]) {
     watched.command({ kind: "cut", from: r1, to });
-    expect(measureQuorumHealth(watched.run.state)).toEqual({ voters: 3, connectedVoters: 2, requiredVoters: 2 });
+    expect(measureQuorumHealth(watched.run.state)).toEqual({ voterCount: 3, connectedVoters: 2, requiredVoters: 2 });
   }
 });
 

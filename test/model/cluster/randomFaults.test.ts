@@ -36,7 +36,7 @@ const playback = {
   isPlaying: true,
   playbackRate: 1,
   actualRate: 1,
-  failure: undefined,
+  runError: undefined,
   extent: { end: ZERO, lastSequence: 0, branch: 0 },
 };
 
@@ -47,7 +47,7 @@ describe("random faults", () => {
     run.runUntil(seconds(6.9));
     const kinds = injectedCommands(run).map(({ kind }) => kind);
     expect(kinds).toEqual(Array.from({ length: 5 }, () => ["crash", "restart"]).flat());
-    expect(run.state.members.every(({ alive }) => alive)).toBe(true);
+    expect(run.state.replicas.every(({ alive }) => alive)).toBe(true);
   });
 
   it("choose their targets from the seed", () => {
@@ -75,9 +75,9 @@ describe("random faults", () => {
     run.runUntil(seconds(3.1));
     expect(buildFrame(run.state, playback).randomFaults).toEqual({ plan: crashes, nextAt: seconds(4), faultCount: 2 });
     run.command({ kind: "setGameDay", plan: undefined });
-    expect(run.state.members.filter(({ alive }) => !alive)).toHaveLength(1);
+    expect(run.state.replicas.filter(({ alive }) => !alive)).toHaveLength(1);
     run.runUntil(seconds(8));
-    expect(run.state.members.every(({ alive }) => alive)).toBe(true);
+    expect(run.state.replicas.every(({ alive }) => alive)).toBe(true);
     expect(buildFrame(run.state, playback).randomFaults).toBeUndefined();
   });
 
@@ -85,7 +85,7 @@ describe("random faults", () => {
     const run = fiveReplicas();
     run.command({ kind: "setGameDay", plan: { ...crashes, every: seconds(60) } });
     run.runUntil(seconds(2.1));
-    const down = run.state.members.find(({ alive }) => !alive);
+    const down = run.state.replicas.find(({ alive }) => !alive);
     if (down === undefined) throw new Error("Nobody is down.");
     run.command({ kind: "restart", replicaId: down.id });
     run.runUntil(seconds(4));
@@ -114,9 +114,9 @@ describe("a pause for a time", () => {
     const run = fiveReplicas();
     run.command({ kind: "pause", replicaId: replicaId(2), lasts: millis(700) });
     run.runUntil(seconds(2.69));
-    expect(run.state.members[1]?.conditions.paused).toBe(true);
+    expect(run.state.replicas[1]?.conditions.paused).toBe(true);
     run.runUntil(seconds(2.71));
-    expect(run.state.members[1]?.conditions.paused).toBe(false);
+    expect(run.state.replicas[1]?.conditions.paused).toBe(false);
     const ended = monitorOf(run.state).outbox.events.find(
       ({ fact }) => fact.kind === "commandDone" && fact.by === "time",
     );

@@ -171,8 +171,8 @@ describe("operations", () => {
   });
 
   it("refuses a removal that minInSync would block forever", () => {
-    const { leftOut } = runWithController([act(1, "removeReplica", "r2")], { controller: { minInSync: 2 } });
-    expect(leftOut).toEqual([expect.stringContaining("needs at least 2 replicas")]);
+    const { actionWarnings } = runWithController([act(1, "removeReplica", "r2")], { controller: { minInSync: 2 } });
+    expect(actionWarnings).toEqual([expect.stringContaining("needs at least 2 replicas")]);
   });
 });
 

@@ -40,7 +40,7 @@ function inputsOf(seed: number): RunInputs {
 
 /** The externally visible state of a run. */
 function observableState({ state }: Run) {
-  const { now, counters, config, eventSequence, members } = state;
+  const { now, counters, config, eventSequence, replicas: members } = state;
   const { leaderships } = monitorOf(state);
   const replicas = members.map(({ alive, status, disk }) => ({ alive, status, entries: disk.entries.length }));
   return {
@@ -257,7 +257,7 @@ describe("a copy of a run", () => {
 
   it("would fail that check if it shared a disk", () => {
     const run = replay(inputsOf(5), dataset, seconds(3));
-    expect(sharedState({ disk: run.state.members[0]?.disk }, run.state).length).toBeGreaterThan(0);
+    expect(sharedState({ disk: run.state.replicas[0]?.disk }, run.state).length).toBeGreaterThan(0);
   });
 
   it("continues by itself, and so does the run", () => {

@@ -104,7 +104,7 @@ describe("a comparison after a membership change", () => {
   it("counts the W of each column among the current voters", () => {
     const span = { from: seconds(12), to: seconds(13) };
     const runs = compared({ kind: "settings", columns, inputs: inputsOf(joins), since: "here", ...span });
-    expect(runs.map(({ settings, voters }) => `${settings.writeQuorum} of ${voters}`)).toEqual([
+    expect(runs.map(({ settings, voterCount }) => `${settings.writeQuorum} of ${voterCount}`)).toEqual([
       "2 of 5",
       "3 of 5",
       "5 of 5",
@@ -148,10 +148,10 @@ describe("modes compared from the playhead", () => {
     expect(quorum?.writeP50).toBeGreaterThan(asynchronous?.writeP50 ?? Number.NaN);
     expect(synchronous?.writeP50).toBeGreaterThan(quorum?.writeP50 ?? Number.NaN);
     // No write can reach three replicas between the partition and the restart.
-    expect(synchronous?.unavailable).toBeGreaterThanOrEqual(seconds(9));
-    expect(synchronous?.unavailable).toBeLessThan(seconds(9.1));
-    expect(quorum?.unavailable).toBeLessThan(seconds(3));
-    expect(asynchronous?.unavailable).toBeLessThan(seconds(1));
+    expect(synchronous?.unavailableTime).toBeGreaterThanOrEqual(seconds(9));
+    expect(synchronous?.unavailableTime).toBeLessThan(seconds(9.1));
+    expect(quorum?.unavailableTime).toBeLessThan(seconds(3));
+    expect(asynchronous?.unavailableTime).toBeLessThan(seconds(1));
   });
 
   it("count only what happens after the playhead", () => {

@@ -331,15 +331,15 @@ describe("why", () => {
       stale.events.findLast(({ actor, replicaState }) => actor === r1 && replicaState !== undefined)?.replicaState,
       "r1",
     );
-    const ask = (version: typeof newest.logEnd, replicaId = r3) =>
+    const ask = (version: typeof newest.lastLogVersion, replicaId = r3) =>
       sentences(explained(stale, { kind: "unapplied", at: seconds(4), replicaId, version, id: "p-318" }));
 
     it("because the append was dropped at the wall", () => {
-      const told = ask(newest.logEnd);
+      const told = ask(newest.lastLogVersion);
       expect(told[0]).toMatch(/^r3 does not have the write of p-318: entry \d+ of term 1 is not in its log$/);
       expect(told).toContainEqual(expect.stringMatching(/messages? from r1 to r3 (was|were) lost: the link is down$/));
       expect(told).toContain("You partitioned r3 and c3 from the rest");
-      const { logEnd: version } = newest;
+      const { lastLogVersion: version } = newest;
       const asked = { kind: "unapplied", at: seconds(4), replicaId: r3, version, id: "p-001" } as const;
       expect(formatExplanation(explained(stale, asked), named)).toMatch(
         /^r3 does not have the write of Larch waterproof trail shoe \(p-001\) in its log, because (the|\d+) [a-z]+ from r1 to r3 (was|were) lost; (it was|they were) lost because you partitioned r3 and c3 from the rest\.$/,
@@ -356,7 +356,7 @@ describe("why", () => {
           written.events.findLast((event) => event.actor === r1 && event.replicaState?.role === "leader"),
           "the leader",
         );
-        const { logEnd: version } = assertDefined(replicaState, "its standing");
+        const { lastLogVersion: version } = assertDefined(replicaState, "its standing");
         return sentences(explained(written, { kind: "unapplied", at: seconds(4), replicaId: r2, version, id: "p-1" }));
       };
       expect(told("crash")).toContain("You killed r2");

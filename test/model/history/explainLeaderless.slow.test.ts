@@ -3,7 +3,7 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import type { WrittenChronicle } from "../../../src/model/history/chronicleJob.ts";
@@ -73,11 +73,11 @@ function remediesOf(reason: Reason): readonly Remedy["kind"][] {
 describe("an acknowledged write lost to clock skew", () => {
   /** Commands that skew random clocks by seeded amounts at seeded times. */
   function wrongClocks(seed: number): readonly TimedCommand[] {
-    const rng = rngStream(seed, Stream.faults, 1);
+    const rng = rngStream(seed, StreamKind.faults, 1);
     return Array.from({ length: 4 }, (_, at) => {
-      const offset = millis(nextBelow(rng, 1_600) - 600);
-      const command = { kind: "clock", replicaId: replicaId(1 + nextBelow(rng, 5)), offset, drift: 0 } as const;
-      return { at: millis(300 + at * 500 + nextBelow(rng, 400)), command };
+      const offset = millis(randomIntBelow(rng, 1_600) - 600);
+      const command = { kind: "clock", replicaId: replicaId(1 + randomIntBelow(rng, 5)), offset, drift: 0 } as const;
+      return { at: millis(300 + at * 500 + randomIntBelow(rng, 400)), command };
     });
   }
 
@@ -112,7 +112,7 @@ describe("an acknowledged write lost to clock skew", () => {
       const { reason } = whyOf(chronicle, last);
       const [{ where, id }] = [assertDefined(claimsOf(reason, "outstamped")[0], "who keeps the older one")];
       const [{ stamp }] = [assertDefined(claimsOf(reason, "stamped")[0], "the older write")];
-      const keeping = state.members.filter(
+      const keeping = state.replicas.filter(
         ({ disk }) => disk.leaderlessDisk?.versions.get(id)?.at(-1)?.version.stamp?.at === stamp,
       );
       expect(where).toEqual(keeping.map((member) => member.id));
@@ -163,9 +163,9 @@ describe("an acknowledged write lost to clock skew", () => {
 
 /** A seeded series of partitions. Each client stays with its home replica. */
 function randomPartitions(seed: number): readonly TimedCommand[] {
-  const rng = rngStream(seed, Stream.faults, 1);
+  const rng = rngStream(seed, StreamKind.faults, 1);
   return Array.from({ length: 4 }, (_, at) => {
-    const cut = replicaIds(5).filter(() => nextBelow(rng, 2) === 0);
+    const cut = replicaIds(5).filter(() => randomIntBelow(rng, 2) === 0);
     const near = cut.filter((id) => id <= 3).map((id) => clientId(id));
     return { at: millis(300 + at * 600), command: { kind: "partition", groups: [[...cut, ...near]] } };
   });

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { whyNotGuaranteedLeaderless } from "../../../src/model/checkers/leaderlessGuarantees.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
@@ -51,11 +51,11 @@ function regional(sizes: readonly number[], quorum: number): ClusterConfig {
 
 /** Four rounds of seeded clock skew and partitions. */
 function faultsFor({ seed, clocks, cuts }: Case): readonly TimedCommand[] {
-  const rng = rngStream(seed, Stream.faults, 1);
+  const rng = rngStream(seed, StreamKind.faults, 1);
   return Array.from({ length: 4 }, (_, at): readonly TimedCommand[] => {
-    const offset = millis(nextBelow(rng, 1_600) - 600);
-    const clock = { kind: "clock", replicaId: replicaId(1 + nextBelow(rng, REPLICAS)), offset, drift: 0 } as const;
-    const cut = replicaIds(REPLICAS).filter(() => nextBelow(rng, 2) === 0);
+    const offset = millis(randomIntBelow(rng, 1_600) - 600);
+    const clock = { kind: "clock", replicaId: replicaId(1 + randomIntBelow(rng, REPLICAS)), offset, drift: 0 } as const;
+    const cut = replicaIds(REPLICAS).filter(() => randomIntBelow(rng, 2) === 0);
     const groups = [[...cut, ...cut.map((id) => clientId(id))]];
     return [
       ...(clocks ? [{ at: millis(300 + at * 500), command: clock }] : []),

@@ -1,7 +1,7 @@
 // A write request that the network duplicates creates only one version, even if its coordinator restarts.
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { Version } from "../../../src/model/protocol/item.ts";
@@ -47,10 +47,10 @@ function countDoubleWrites(seed: number, latest: Micros, trouble: (run: InlineRu
 
 /** Replicas crash, and are back a moment later. */
 function restartRandomReplicas(run: InlineRun): void {
-  const rng = rngStream(run.state.config.seed, Stream.faults, 1);
+  const rng = rngStream(run.state.config.seed, StreamKind.faults, 1);
   for (let turn = 0; turn < 15; turn += 1) {
-    run.runFor(millis(50 + nextBelow(rng, 200)));
-    const id = replicaId(1 + nextBelow(rng, 5));
+    run.runFor(millis(50 + randomIntBelow(rng, 200)));
+    const id = replicaId(1 + randomIntBelow(rng, 5));
     run.command({ kind: "crash", replicaId: id });
     run.runFor(millis(1));
     run.command({ kind: "restart", replicaId: id });

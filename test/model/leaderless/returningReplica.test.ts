@@ -72,7 +72,7 @@ it.each([false, true])("a paused replica misses the queued writes if dropsLateWr
     cluster: { mode: "leaderless", leaderless: { antiEntropy: false, hintedHandoff: false, dropsLateWrites } },
     workload: { dataset: "colours", writesPerSecond: 6 },
   });
-  const digests = runScenario(scenario).state.members.map(({ status }) => status.digest.low);
+  const digests = runScenario(scenario).state.replicas.map(({ status }) => status.digest.low);
   expect(new Set(digests).size).toBe(dropsLateWrites ? 2 : 1);
 });
 

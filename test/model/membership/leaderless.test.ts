@@ -1,7 +1,7 @@
 // Leaderless membership changes: a new replica streams the data before it joins, and the remaining replicas do so
 // before one leaves.
 import { describe, expect, it } from "vitest";
-import { nextBelow, rngStream, Stream } from "../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { remainingReplicas } from "../../../src/model/cluster/membership.ts";
@@ -112,9 +112,9 @@ describe("without a leader", () => {
 
   it("random changes finish, keep the guarantees and replay with the same hash", () => {
     const faults = Array.from({ length: caseCount(1_000, 2) }, (_, at) => at + 1).flatMap((seed) => {
-      const rng = rngStream(seed, Stream.faults, 23);
+      const rng = rngStream(seed, StreamKind.faults, 23);
       const replicas = pick(rng, [2, 3, 3, 4, 5]);
-      const writeQuorum = pick(rng, [1 + nextBelow(rng, replicas), Math.floor(replicas / 2) + 1]);
+      const writeQuorum = pick(rng, [1 + randomIntBelow(rng, replicas), Math.floor(replicas / 2) + 1]);
       const cluster = {
         writeQuorum,
         readQuorum: replicas + 1 - writeQuorum,

@@ -30,7 +30,7 @@ const ADD: Command = { kind: "addReplica" };
 
 function frameOf({ run: { state } }: MembershipRun) {
   const extent = { end: state.now, lastSequence: state.eventSequence.last, branch: 0 };
-  return buildFrame(state, { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, failure: undefined, extent });
+  return buildFrame(state, { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, runError: undefined, extent });
 }
 
 describe("a membership request", () => {

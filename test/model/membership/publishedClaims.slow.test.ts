@@ -127,7 +127,7 @@ describe("safety", () => {
     const group = groupOf()
       .at(1, ADD_VOTER, partitionInto([r1, r4], [r2, r3, c1, c2, c3]))
       .at(1.1, { kind: "cancelOrder" });
-    const goesBy = () => group.run.state.members[0]?.status.members?.voters ?? replicaIds(3);
+    const goesBy = () => group.run.state.replicas[0]?.status.members?.voters ?? replicaIds(3);
     expect(goesBy()).toEqual(replicaIds(4));
     group.at(3, { kind: "heal" }).at(4);
     expect(goesBy()).toEqual(replicaIds(3));
@@ -139,7 +139,7 @@ describe("safety", () => {
     while (group.facts("membersWritten").length < 2) group.run.step();
     group.run.command({ kind: "cut", from: r1, to: r3 });
     group.at(1.5, createKillCommand(r1));
-    expect(group.run.state.members[2]?.status.members?.learners).toEqual([r3]);
+    expect(group.run.state.replicas[2]?.status.members?.learners).toEqual([r3]);
     expect(group.at(3).facts("becameLeader").at(-1)?.votes).toEqual([r2, r3]);
   });
 
@@ -168,7 +168,7 @@ describe("availability", () => {
         .at(1.1, createKillCommand(r3))
         .at(6);
     const voter = after(ADD_VOTER);
-    const copy = bytesOfDisk({ ...assertDefined(voter.run.state.members[3], "r4").disk, entries: [] }) / BANDWIDTH;
+    const copy = bytesOfDisk({ ...assertDefined(voter.run.state.replicas[3], "r4").disk, entries: [] }) / BANDWIDTH;
     expect(toSeconds(voter.longestPause(1, 6)) / copy).toBeGreaterThan(0.85);
     expect(toSeconds(voter.longestPause(1, 6)) / copy).toBeLessThan(1.15);
     expect(after(ADD).longestPause(1, 6)).toBeLessThan(millis(150));

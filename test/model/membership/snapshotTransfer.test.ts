@@ -20,7 +20,7 @@ function wiped(line: Partial<LinkQuality>, copying: ClusterConfig["copying"], un
   const group = new MembershipRun(config, datasetByName("products"));
   const quality = { ...DEFAULT_NETWORK.quality, ...line };
   group.at(1, { kind: "setLink", from: r1, to: r3, quality }, { kind: "wipe", replicaId: r3 }).at(until);
-  const { disk } = assertDefined(group.run.state.members[2], "r3");
+  const { disk } = assertDefined(group.run.state.replicas[2], "r3");
   const [installed] = group.facts("snapshotInstalled");
   return { group, took: installed && toSeconds(installed.when) - 1, bytes: bytesOfDisk({ ...disk, entries: [] }) };
 }
@@ -32,8 +32,8 @@ describe("the snapshot for a wiped replica", () => {
     // Heartbeats and headers use 5% of the slowest link.
     expect(took).toBeLessThan((1.05 * bytes) / bandwidth + 0.15);
     expect(group.facts("becameLeader")).toHaveLength(1);
-    expect(group.run.state.members[2]?.status.lastApplied).toBeGreaterThan(
-      (group.run.state.members[0]?.status.commitIndex ?? 0) - 3,
+    expect(group.run.state.replicas[2]?.status.lastApplied).toBeGreaterThan(
+      (group.run.state.replicas[0]?.status.commitIndex ?? 0) - 3,
     );
   });
 

@@ -1,7 +1,7 @@
 // The frame sent to the UI: write receipts, log strips, doomed entries, lag and queue depth.
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
-import { nextBelow, nextChance, rngStream, Stream } from "../../../src/base/rng.ts";
+import { nextChance, randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { buildFrame } from "../../../src/model/observers/buildFrame.ts";
 import { lagOf, leadingMember, queueDepthOf } from "../../../src/model/observers/replication/replicationLag.ts";
@@ -17,7 +17,7 @@ const playback = {
   isPlaying: true,
   playbackRate: 1,
   actualRate: 1,
-  failure: undefined,
+  runError: undefined,
   extent: { end: ZERO, lastSequence: 0, branch: 0 },
 };
 
@@ -108,8 +108,8 @@ describe("lag and queue depth", () => {
     const { state } = c.watched.run;
     const leader = leadingMember(state, undefined);
     expect(leader?.id).toBe(r1);
-    expect(state.members.map((member) => queueDepthOf(leader, member))).toEqual([0, 0, 5]);
-    expect(state.members.map((member) => lagOf(state, leader, member).entries)).toEqual([0, 0, 5]);
+    expect(state.replicas.map((member) => queueDepthOf(leader, member))).toEqual([0, 0, 5]);
+    expect(state.replicas.map((member) => lagOf(state, leader, member).entries)).toEqual([0, 0, 5]);
     c.heal();
     c.runFor(seconds(2));
     for (const replica of frameOf(c).replicas) expect(replica).toMatchObject({ lag: 0, lagEntries: 0, queueDepth: 0 });
@@ -121,12 +121,12 @@ describe("lag after a restart", () => {
     "grows no faster than time, over random crashes and restarts (seed %i)",
     (seed) => {
       const c = aCluster({ replicas: 3, seed, workload: { writesPerSecond: 20 } }).withLeader(r1);
-      const rng = rngStream(seed, Stream.faults, 1);
+      const rng = rngStream(seed, StreamKind.faults, 1);
       const step = millis(10);
       let before = frameOf(c).replicas;
       let restarts = 0;
       for (let steps = 0; steps < 1000; steps += 1) {
-        const one = before[nextBelow(rng, before.length)];
+        const one = before[randomIntBelow(rng, before.length)];
         if (one !== undefined && nextChance(rng, 0.02)) {
           if (one.alive) c.crash(one.replicaId);
           else c.restart(one.replicaId);

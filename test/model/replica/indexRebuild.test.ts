@@ -30,7 +30,7 @@ function runUntil(options: object, until: Micros) {
   }
   run.runUntil(until);
   const timesOf = (kind: string) => events.filter(({ fact }) => fact.kind === kind).map(({ at }) => at);
-  const rebuildOf = (id = r2) => run.state.members.find((member) => member.id === id)?.status.indexRebuild;
+  const rebuildOf = (id = r2) => run.state.replicas.find((member) => member.id === id)?.status.indexRebuild;
   return { run, events, timesOf, rebuildOf };
 }
 
@@ -49,7 +49,7 @@ describe("a rebuild of the index", () => {
     ["a refresh interval", { leader: "r1", refreshInterval: "1s" }],
   ])("takes items × insertTime after a restart, with %s", (_, cluster) => {
     const options = scenario([RESTART], cluster);
-    const rebuild = { startedAt: seconds(2), readyAt: millis(4_400), items: 240 };
+    const rebuild = { startedAt: seconds(2), readyAt: millis(4_400), itemCount: 240 };
     expect(runUntil(options, seconds(3)).rebuildOf()).toEqual(rebuild);
     const { timesOf, rebuildOf } = runUntil(options, seconds(5));
     expect([timesOf("indexRebuildEnded"), rebuildOf()]).toEqual([[rebuild.readyAt], undefined]);
@@ -107,11 +107,11 @@ describe("a rebuild of the index", () => {
       scenario(actions, { searchIndex: { insertTime: "1s" } }, { shards: { count: 2, machines: 4 } }),
     );
     const members = replay(inputs, datasetByName(inputs.config.workload.dataset), seconds(40)).clusters.flatMap(
-      ({ state }) => state.members,
+      ({ state }) => state.replicas,
     );
     const moved = members.filter(({ incarnation }) => incarnation > 1);
     expect(moved).not.toEqual([]);
-    expect(moved.map(({ status }) => status.indexRebuild?.items)).toEqual(
+    expect(moved.map(({ status }) => status.indexRebuild?.itemCount)).toEqual(
       moved.map(({ status }) => status.vectorCount),
     );
   });
@@ -177,7 +177,7 @@ describe("a replica that rebuilds its index", () => {
     const inputs = compileInputs(scenario(actions, { leader: "r1" }, { workload: { ...IDLE, hedgeAfter: "0s" } }));
     const session = await openPausedSession(inputs, seconds(6));
     onTestFinished(() => session.close());
-    const [during, later] = (await session.pull()).searches.toSorted((a, b) => a.askedAt - b.askedAt);
+    const [during, later] = (await session.pull()).searches.toSorted((a, b) => a.startedAt - b.startedAt);
     expect(during).toMatchObject({ answeredBy: r2, recall: 1, missing: [] });
     expect(during?.latency).toBeGreaterThan(millis(200));
     expect(later?.latency).toBeLessThan(millis(100));

@@ -13,7 +13,7 @@ import {
   type Log,
   lastLogIndex,
   lastLogTerm,
-  logEnd,
+  lastLogVersion,
   termAt,
   truncateFrom,
 } from "../../../src/model/replica/log.ts";
@@ -49,7 +49,7 @@ describe("log", () => {
 
   it("continues its indexes after the snapshot", () => {
     expect([lastLogIndex(log()), lastLogTerm(log())]).toEqual([6, 4]);
-    expect(logEnd(log())).toEqual({ term: 4, logIndex: 6 });
+    expect(lastLogVersion(log())).toEqual({ term: 4, logIndex: 6 });
     expect([2, 3, 4, 6, 7].map((index) => termAt(log(), index))).toEqual([undefined, 1, 2, 4, undefined]);
     expect(entryAt(log(), 3)).toBeUndefined();
     expect(entriesFrom(log(), 5, 9).map(({ index }) => index)).toEqual([5, 6]);
@@ -59,7 +59,7 @@ describe("log", () => {
 
   it("ends with its snapshot where it has no entries", () => {
     const empty: Log = { snapshot: aSnapshot(1, 3), entries: [] };
-    expect(logEnd(empty)).toEqual({ term: 1, logIndex: 3 });
+    expect(lastLogVersion(empty)).toEqual({ term: 1, logIndex: 3 });
   });
 
   it("finds the first entry of a term, as far back as it goes", () => {

@@ -10,7 +10,7 @@ import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/defaults.ts"
 import type { Embedding, Item } from "../../../src/model/protocol/item.ts";
 import type { Entry } from "../../../src/model/protocol/replication/log.ts";
 import { applyEntry, createItemStore, itemsBefore, undoEntry } from "../../../src/model/replica/itemStore.ts";
-import { inheritJournal, searchExactly, searchStore } from "../../../src/model/replica/searchIndex.ts";
+import { inheritInsertions, searchExactly, searchStore } from "../../../src/model/replica/searchIndex.ts";
 import { createDisk, createReplica, type ReplicaState } from "../../../src/model/replica/state.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import { forgetMatrix } from "../../../src/model/vector/exactSearch.ts";
@@ -68,19 +68,19 @@ describe("a replica's index", () => {
 
   it("is on only where the configuration says so, and leaves nothing behind when it goes", () => {
     const state = aReplica(items, { ...NARROW, replicas: [replicaId(2)] });
-    expect(state.store.journal).toBeUndefined();
+    expect(state.store.insertionLog).toBeUndefined();
     const before = cloneWithoutCaches(state);
     configured(state, NARROW);
-    expect(state.store.journal?.insertions).toHaveLength(400);
+    expect(state.store.insertionLog?.insertions).toHaveLength(400);
     configured(state, undefined);
-    expect(state.store.journal).toBeUndefined();
+    expect(state.store.insertionLog).toBeUndefined();
     expect(state.rng).toEqual(before.rng);
     expect(state.electionDeadline).toBe(before.electionDeadline);
   });
 
   it("inserts items in id order at startup, when enabled and after a snapshot", () => {
     const state = aReplica(items, NARROW);
-    const ids = (of: ReplicaState) => of.store.journal?.insertions.map(({ item }) => item.id);
+    const ids = (of: ReplicaState) => of.store.insertionLog?.insertions.map(({ item }) => item.id);
     const inOrder = items.map(({ id }) => id).toSorted();
     expect(ids(state)).toEqual(inOrder);
     const late = aReplica(items, undefined);
@@ -90,17 +90,17 @@ describe("a replica's index", () => {
     applyEntry(late.store, entry);
     configured(late, NARROW);
     expect(ids(late)).toEqual(["a new one", ...inOrder]);
-    const levels = state.store.journal?.insertions.map(({ levelDraw }) => levelDraw);
+    const levels = state.store.insertionLog?.insertions.map(({ levelDraw }) => levelDraw);
     const store = createItemStore(aSnapshot(1, 0, state.log.snapshot.items));
-    inheritJournal(store, state.store);
-    expect(store.journal?.insertions.map(({ item }) => item.id)).toEqual(inOrder);
-    expect(store.journal?.insertions.map(({ levelDraw }) => levelDraw)).not.toEqual(levels);
+    inheritInsertions(store, state.store);
+    expect(store.insertionLog?.insertions.map(({ item }) => item.id)).toEqual(inOrder);
+    expect(store.insertionLog?.insertions.map(({ levelDraw }) => levelDraw)).not.toEqual(levels);
   });
 
   it("keeps deleted nodes for traversal until they outnumber live ones", () => {
     const few = items.slice(0, 60);
     const state = aReplica(few, NARROW);
-    const journal = assertDefined(state.store.journal, "a journal");
+    const journal = assertDefined(state.store.insertionLog, "a journal");
     const sizes: number[] = [];
     for (const [at, { id }] of few.slice(0, 40).entries()) {
       applyEntry(state.store, anEntry(1, at + 1, { operation: { kind: "delete", id } }));
@@ -152,7 +152,7 @@ function applyAction(state: ReplicaState, what: IndexAction): ReplicaState {
       if (store.undo.length > 0) undoEntry(store);
       return state;
     case "forget":
-      if (store.journal !== undefined) dropOtherGraphs([]);
+      if (store.insertionLog !== undefined) dropOtherGraphs([]);
       forgetMatrix(store);
       return state;
     case "search":
@@ -162,7 +162,7 @@ function applyAction(state: ReplicaState, what: IndexAction): ReplicaState {
       return aReplica(itemsBefore(store, 0), state.config.searchIndex);
     case "snapshot": {
       const next = createItemStore(aSnapshot(1, 0, itemsBefore(store, 0)));
-      inheritJournal(next, store);
+      inheritInsertions(next, store);
       state.store = next;
       return state;
     }

@@ -1,7 +1,7 @@
 // A busy, slow or paused machine delays work but never reorders it.
 import { describe, expect, it } from "vitest";
 import { replicaId, replicaIds } from "../../../src/base/ids.ts";
-import { nextBelow, nextBetween, rngStream, Stream } from "../../../src/base/rng.ts";
+import { nextBetween, randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { runReplica } from "../../../src/model/cluster/replicaRuntime.ts";
@@ -85,16 +85,16 @@ describe("messages leave in the order in which they were made", () => {
     for (let seed = 1; seed <= caseCount(16, 3); seed += 1) {
       const cluster = { initialLeader: r1, processingCost: micros(seed % 3 === 0 ? 0 : 400) };
       const { run, wrong } = new OrderCheckingRun(checkedRunConfig({ seed, replicas: 3, cluster, workload }));
-      const rng = rngStream(seed, Stream.faults, 3);
+      const rng = rngStream(seed, StreamKind.faults, 3);
       while (run.state.now < seconds(2)) {
         for (const replicaId of replicaIds(3)) {
           const commands: readonly Command[] = [
             { kind: "slow", replicaId, factor: nextBetween(rng, 2, 20) },
             { kind: "slow", replicaId, factor: 1 },
             { kind: "pause", replicaId, lasts: millis(nextBetween(rng, 1, 100)) },
-            { kind: "disk", replicaId, syncTime: millis(nextBelow(rng, 30)), lies: false },
+            { kind: "disk", replicaId, syncTime: millis(randomIntBelow(rng, 30)), lies: false },
           ];
-          const command = commands[nextBelow(rng, commands.length)];
+          const command = commands[randomIntBelow(rng, commands.length)];
           if (command !== undefined) run.command(command);
         }
         run.runFor(millis(nextBetween(rng, 20, 200)));

@@ -1,7 +1,7 @@
 /** A slow reference for `busy` and `peakBusy`: each machine has a backlog of work, which drains as time passes. */
 import { assertDefined } from "../../../src/base/assert.ts";
 import { isReplica, slotOf } from "../../../src/base/ids.ts";
-import { memberOf } from "../../../src/model/cluster/applyEffects.ts";
+import { replicaRecordOf } from "../../../src/model/cluster/applyEffects.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
 import { type MachineId, machineName } from "../../../src/model/protocol/shards/shards.ts";
 import { workTime } from "../../../src/model/replica/simulatedMachine.ts";
@@ -29,7 +29,7 @@ export class ReferenceBusy {
         scheduleArrival: (flight) => {
           const { to, message, arrivedAt } = flight;
           if (isReplica(to) && arrivedAt === undefined) {
-            const { conditions } = memberOf(cluster, to);
+            const { conditions } = replicaRecordOf(cluster, to);
             if (!conditions.paused)
               this.#hostOf(shard, slotOf(to)).backlog += workTime(
                 cluster.config.cluster,

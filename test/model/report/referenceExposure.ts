@@ -49,15 +49,15 @@ export class ReferenceShard {
   };
 
   #markEmptied(id: ReplicaId): void {
-    const items = new Set(this.#cluster.state.members.flatMap(({ disk }) => listItems(disk)));
+    const items = new Set(this.#cluster.state.replicas.flatMap(({ disk }) => listItems(disk)));
     this.#emptied.set(id, { committed: this.#committed, items });
   }
 
   #forgetCaughtUp(alive: readonly AnyReplica[]): void {
-    const { members, config } = this.#cluster.state;
-    const full = members.filter(({ id }) => !this.#emptied.has(id));
+    const { replicas, config } = this.#cluster.state;
+    const full = replicas.filter(({ id }) => !this.#emptied.has(id));
     const leaders = alive.filter(hasLog).filter(({ role }) => role === "leader");
-    for (const { id, disk } of members) {
+    for (const { id, disk } of replicas) {
       const target = this.#emptied.get(id);
       if (target === undefined || disk.quarantinedUntil !== undefined) continue;
       if (config.cluster.mode === "leaderless") {
@@ -88,7 +88,7 @@ export class ReferenceShard {
           b.commitIndex - a.commitIndex ||
           a.id - b.id,
       );
-    const voters = newest === undefined ? state.members.map(({ id }) => id) : effectiveMembers(newest).voters;
+    const voters = newest === undefined ? state.replicas.map(({ id }) => id) : effectiveMembers(newest).voters;
     const isChanging = newest !== undefined && lastCommitted(newest) !== newest.configurations.at(-1);
 
     const aliveVoters = alive.filter(({ id }) => voters.includes(id));

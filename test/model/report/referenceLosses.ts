@@ -2,11 +2,11 @@
 import { readControllerFacts } from "../../../src/model/cluster/controllerFacts.ts";
 import { committedMembers, remainingReplicas } from "../../../src/model/cluster/membership.ts";
 import type { LocalCluster } from "../../../src/model/cluster/run.ts";
-import { liveLeader, type Member } from "../../../src/model/cluster/world.ts";
+import { liveLeader, type ReplicaRecord } from "../../../src/model/cluster/world.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
 import { compareVersions, type Version } from "../../../src/model/protocol/item.ts";
 import { allMembersOf, voterSetsOf, votersOf } from "../../../src/model/protocol/membership/membership.ts";
-import { logEnd } from "../../../src/model/replica/log.ts";
+import { lastLogVersion } from "../../../src/model/replica/log.ts";
 
 interface Write {
   readonly id: string;
@@ -60,7 +60,7 @@ export class ReferenceLosses {
   };
 
   /** The term at each log index, including the entries that a snapshot replaced. */
-  #termsOf({ disk: { snapshot, entries } }: Member): readonly number[] {
+  #termsOf({ disk: { snapshot, entries } }: ReplicaRecord): readonly number[] {
     const compacted = this.#prefixes.get(`${snapshot.lastIncludedTerm}:${snapshot.lastIncludedIndex}`) ?? [0];
     const terms = compacted.slice(0, snapshot.lastIncludedIndex + 1);
     for (const { term, index } of entries) {
@@ -70,10 +70,10 @@ export class ReferenceLosses {
     return terms;
   }
 
-  #isMajority(test: (member: Member) => boolean): boolean {
+  #isMajority(test: (member: ReplicaRecord) => boolean): boolean {
     return voterSetsOf(committedMembers(this.#state)).every(
       (voters) =>
-        this.#state.members.filter((member) => voters.includes(member.id) && test(member)).length * 2 > voters.length,
+        this.#state.replicas.filter((member) => voters.includes(member.id) && test(member)).length * 2 > voters.length,
     );
   }
 
@@ -99,21 +99,24 @@ export class ReferenceLosses {
 
   #listLost(): readonly Write[] {
     if (this.#state.config.cluster.mode === "leaderless") return this.#sampleLeaderless();
-    const { members } = this.#state;
-    const logs = new Map(members.map((member) => [member, this.#termsOf(member)]));
+    const { replicas } = this.#state;
+    const logs = new Map(replicas.map((member) => [member, this.#termsOf(member)]));
     const group = committedMembers(this.#state);
-    const voters = members.filter(({ id }) => votersOf(group).includes(id));
+    const voters = replicas.filter(({ id }) => votersOf(group).includes(id));
     const eligible = readControllerFacts(this.#state)?.eligible;
     const winners =
       eligible === undefined
-        ? voters.filter((one) => this.#isMajority(({ disk }) => compareVersions(logEnd(disk), logEnd(one.disk)) <= 0))
-        : members.filter(({ id }) => eligible.length === 0 || eligible.includes(id));
+        ? voters.filter((one) =>
+            this.#isMajority(({ disk }) => compareVersions(lastLogVersion(disk), lastLogVersion(one.disk)) <= 0),
+          )
+        : replicas.filter(({ id }) => eligible.length === 0 || eligible.includes(id));
     const leader = liveLeader(this.#state);
-    if (leader && voters.every(({ disk }) => logEnd(disk).term <= leader.status.currentTerm)) winners.push(leader);
+    if (leader && voters.every(({ disk }) => lastLogVersion(disk).term <= leader.status.currentTerm))
+      winners.push(leader);
     const lost = this.#writes.filter((write) => {
       const { term, logIndex } = write.version;
-      const termOn = (member: Member) => logs.get(member)?.[logIndex] ?? 0;
-      const isStored = members.some((member) => allMembersOf(group).includes(member.id) && termOn(member) === term);
+      const termOn = (member: ReplicaRecord) => logs.get(member)?.[logIndex] ?? 0;
+      const isStored = replicas.some((member) => allMembersOf(group).includes(member.id) && termOn(member) === term);
       write.isLost ||= !isStored && !this.#isInFlight(write.version);
       write.isLost ||= eligible === undefined && this.#isMajority((member) => termOn(member) > term);
       const isOverruled = leader !== undefined && leader.status.currentTerm > term && termOn(leader) !== term;
@@ -140,7 +143,7 @@ export class ReferenceLosses {
 
   /** Without a leader, a write is lost if all that is left of its item was acknowledged before the write began. */
   #sampleLeaderless(): readonly Write[] {
-    for (const { disk } of this.#state.members) {
+    for (const { disk } of this.#state.replicas) {
       for (const held of disk.leaderlessDisk?.versions.values() ?? [])
         for (const { id, item, version } of held) if (item === undefined) this.#tombstones.set(version, id);
     }

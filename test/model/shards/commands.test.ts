@@ -132,7 +132,7 @@ describe("replica routing", () => {
     run.runUntil(seconds(30));
     run.hash();
     const { answers, lastUserSearch } = run.sharded.state;
-    expect(lastUserSearch).toMatchObject({ client: clientId(2), askedAt: seconds(1), outcome: "whole" });
+    expect(lastUserSearch).toMatchObject({ client: clientId(2), startedAt: seconds(1), outcome: "whole" });
     expect(answers).not.toContain(lastUserSearch);
   });
 

@@ -79,7 +79,7 @@ describe("healing with a controller", () => {
   it("rebuilds on the controller's side of a partition, even if that side is smaller", () => {
     const run = start({}, HEALING);
     runAfter(run, 4, { kind: "partition", groups: [[CONTROLLER, m(2), m(5)]] });
-    expect(run.sharded.state.healing.rebuilt).toMatchObject([{ from: 1, to: 5 }]);
+    expect(run.sharded.state.repair.rebuilt).toMatchObject([{ from: 1, to: 5 }]);
     expect(healAndFindViolations(run)).toEqual([]);
   });
 
@@ -87,7 +87,7 @@ describe("healing with a controller", () => {
     const run = start({}, HEALING, { replicaCount: 3, mode: "asynchronous" });
     runAfter(run, 0.9, crash(3));
     runAfter(run, 0.8, crash(2));
-    expect(run.sharded.state.healing.rebuilt).toMatchObject([{ from: 3, replica: 4, to: 5 }]);
+    expect(run.sharded.state.repair.rebuilt).toMatchObject([{ from: 3, replica: 4, to: 5 }]);
     runAfter(run, 0.8, crash(1), crash(5), { kind: "restart", replicaId: m(2) });
     expect(run.sharded.clusters[0]?.controller?.assignment).toMatchObject({
       leader: 2,
@@ -112,8 +112,8 @@ describe.each(["asynchronous", "synchronous"] as const)("maintenance with a cont
     run.command({ ...RESTART, ...(byZone && { byZone }) });
     while (state.restarts !== undefined && run.at < seconds(20)) {
       runAfter(run, 0.1);
-      for (const { members, controller } of clusters)
-        expect(members.some(({ id, alive }) => alive && controller?.assignment.inSync.includes(id))).toBe(true);
+      for (const { replicas, controller } of clusters)
+        expect(replicas.some(({ id, alive }) => alive && controller?.assignment.inSync.includes(id))).toBe(true);
     }
     expect([state.lastRestart?.isComplete, countWriteLosses(clusters).lost]).toEqual([true, 0]);
   });

@@ -31,7 +31,7 @@ describe("shards.evenLoad", () => {
     (count, by, dataset) => {
       const { sharded } = startRun({ count, by }, dataset);
       const { workload, config } = sharded.state;
-      const held = sharded.clusters.map(({ members }) => assertDefined(members[0], "a replica").disk.snapshot.items);
+      const held = sharded.clusters.map(({ replicas }) => assertDefined(replicas[0], "a replica").disk.snapshot.items);
       expect(Math.min(...held.map((items) => items.length))).toBeGreaterThanOrEqual(MIN_ITEMS_PER_SHARD);
       expect(new Set(workload.catalogue.map(({ id }) => id)).size).toBe(workload.catalogue.length);
       for (let round = 0; round < 10; round += 1) {

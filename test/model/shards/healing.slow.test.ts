@@ -86,10 +86,10 @@ describe("a self-healing cluster", () => {
     run.command({ kind: "isolate", replicaId: m(3) });
     run.runUntil(seconds(3));
     const leaders = first?.counters.leaderChanges;
-    expect(first?.members.map(({ alive }) => alive)).toEqual([true, true, true, true]);
+    expect(first?.replicas.map(({ alive }) => alive)).toEqual([true, true, true, true]);
     run.command({ kind: "heal" });
     run.runUntil(seconds(3.01));
-    expect(first?.members.map(({ alive }) => alive)).toEqual([true, true, false, true]);
+    expect(first?.replicas.map(({ alive }) => alive)).toEqual([true, true, false, true]);
     expect(first?.counters.leaderChanges).toBe(leaders);
   });
 
@@ -199,7 +199,7 @@ describe("random crashes, partitions and joins with healing enabled", () => {
     const runs = seeds(caseCount(100, 2));
     const faults = runs.flatMap((seed) => {
       const run = runSelfHealingFuzz(seed, caseCount(20, 10));
-      rebuilt += run.sharded.state.healing.rebuilt.length;
+      rebuilt += run.sharded.state.repair.rebuilt.length;
       return healAndFindViolations(run).map((fault) => `seed ${seed}, ${fault}`);
     });
     expect(faults).toEqual([]);
@@ -223,7 +223,7 @@ describe("random crashes, partitions and joins with healing enabled", () => {
       for (const { at, ...next } of run.commands) {
         again.runUntil(at);
         again.applyCommand(next);
-        if (!(again instanceof ShardedRun) || again.sharded.state.healing.rebuilds.length === 0) continue;
+        if (!(again instanceof ShardedRun) || again.sharded.state.repair.rebuilds.length === 0) continue;
         again = copyRun(again, tinyDataset);
         copied += 1;
       }

@@ -37,7 +37,7 @@ describe("shards.omitAfter", () => {
       runAfter(run, 7, CRASH);
       runAfter(run, 4, { kind: "restart", replicaId: M1 });
       const listOutcomes = (from: number, to: number): readonly string[] => {
-        const asked = answers.filter(({ askedAt }) => askedAt >= seconds(from) && askedAt < seconds(to));
+        const asked = answers.filter(({ startedAt }) => startedAt >= seconds(from) && startedAt < seconds(to));
         return [...new Set(asked.map(({ outcome, parts }) => `${outcome} ${parts[0]?.outcome}`))];
       };
       expect(listOutcomes(1, 4)).toEqual(["none silent"]);

@@ -33,8 +33,8 @@ function inject(fault: RandomFault, byZone?: true): Command {
 }
 
 function countFaultyReplicas({ shards }: ShardedRun): number {
-  return shards.flatMap(({ state: { members, network } }) =>
-    members.filter(
+  return shards.flatMap(({ state: { replicas, network } }) =>
+    replicas.filter(
       ({ id, alive, conditions }) =>
         !alive ||
         conditions.paused ||

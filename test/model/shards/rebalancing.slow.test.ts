@@ -45,7 +45,7 @@ describe("a machine that joins", () => {
     ]);
     expect(run.sharded.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
     for (const { state } of run.clusters) {
-      expect(state.members.every(({ alive }) => alive)).toBe(true);
+      expect(state.replicas.every(({ alive }) => alive)).toBe(true);
       expect(countTimedOutWrites(state)).toBe(0);
     }
   });
@@ -196,7 +196,7 @@ describe("a replica move", () => {
     while (stopped() === undefined) run.runUntil(addTime(run.at, millis(1)));
     const { shard, replica, from } = assertDefined(stopped(), "a copy that has stopped");
     run.applyCommand({ command: { kind: "restart", replicaId: from }, script: true });
-    const isUp = () => run.clusters[shard]?.state.members[slotOf(replica)]?.alive;
+    const isUp = () => run.clusters[shard]?.state.replicas[slotOf(replica)]?.alive;
     expect(isUp()).toBe(false);
     run.runUntil(seconds(4));
     expect(isUp()).toBe(true);

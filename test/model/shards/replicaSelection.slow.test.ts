@@ -30,7 +30,7 @@ function firstAsked(run: ShardedRun, until: number): readonly Asked[] {
   run.runUntil(seconds(until));
   run.hash();
   return answers
-    .filter(({ askedAt }) => askedAt >= seconds(5))
+    .filter(({ startedAt }) => startedAt >= seconds(5))
     .flatMap(({ client, parts }) =>
       parts.flatMap(({ shard, queriedReplicas: [first] }) => {
         const machine = first && run.sharded.state.table[shard]?.[first.replica - 1];

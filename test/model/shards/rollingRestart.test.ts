@@ -34,7 +34,9 @@ function restarted(plan: Partial<RestartPlan>, isTakenBack = false) {
     if (isTakenBack && down.size === 0) run.command({ kind: "cancelOrder" });
     down.add(now.join("+"));
     fewest = Math.min(fewest, ...clusters.map((cluster) => measureQuorumHealth(cluster).connectedVoters));
-    unled += clusters.filter(({ members }) => !members.some((one) => one.alive && one.status.role === "leader")).length;
+    unled += clusters.filter(
+      ({ replicas }) => !replicas.some((one) => one.alive && one.status.role === "leader"),
+    ).length;
   }
   expect(state.machines.every(({ isUp }) => isUp)).toBe(true);
   return { run, down: [...down].sort(), fewest, unled };
@@ -44,7 +46,7 @@ describe("a restart of all machines", () => {
   it("takes each down once, and leaves no shard without a leader or with a single copy", () => {
     const { run, ...seen } = restarted({});
     expect(seen).toEqual({ down: ["1", "2", "3", "4", "5", "6"], fewest: 2, unled: 0 });
-    expect([healAndFindViolations(run), run.sharded.state.healing.rebuilt]).toEqual([[], []]);
+    expect([healAndFindViolations(run), run.sharded.state.repair.rebuilt]).toEqual([[], []]);
   });
 
   it("goes zone by zone, and costs elections where nobody hands over", () => {
@@ -66,7 +68,7 @@ describe("a restart of all machines", () => {
     run.runUntil(seconds(1));
     run.command(fault);
     run.command({ kind: "restartAll", ...CAREFUL });
-    const starts = () => run.sharded.clusters[0]?.members.map(({ incarnation }) => incarnation);
+    const starts = () => run.sharded.clusters[0]?.replicas.map(({ incarnation }) => incarnation);
     return { run, told, starts };
   }
 

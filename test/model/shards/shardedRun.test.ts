@@ -83,7 +83,7 @@ describe("merged answers", () => {
       store.hash();
       const one = answersOf(new InlineRun(alone, products), 10);
       const told = (neighbours: readonly Neighbour[]) => neighbours.map(({ id, score }) => ({ id, score }));
-      const inOrder = merged.toSorted((a, b) => a.number - b.number);
+      const inOrder = merged.toSorted((a, b) => a.searchNumber - b.searchNumber);
       expect(inOrder.length).toBeGreaterThan(190);
       expect(inOrder.map(({ neighbours }) => told(neighbours))).toEqual(one.slice(0, inOrder.length).map(told));
     }
@@ -284,7 +284,7 @@ describe("a machine with replicas of several shards", () => {
     const slowest = (machines: number) => {
       const run = new ShardedRun(shardedTestConfig(3, { count: 6, machines }, { cluster, workload }), tinyDataset);
       const waits: number[] = [];
-      run.sharded.onAnswer = ({ askedAt, endedAt }) => waits.push(endedAt - askedAt);
+      run.sharded.onAnswer = ({ startedAt, endedAt }) => waits.push(endedAt - startedAt);
       run.runUntil(seconds(20));
       run.hash();
       return waits.reduce((sum, wait) => sum + wait, 0) / waits.length;

@@ -88,7 +88,7 @@ describe("replicas that cannot keep up", () => {
     run.command({ kind: "setRates", rates: { writesPerSecond: 10, readsPerSecond: 0, searchesPerSecond: 0 } });
     run.runFor(seconds(30));
     expect(verdict(run, "Liveness")).toMatchObject({ promised: true, brokenPromise: false });
-    expect(run.state.members.some(({ status }) => status.role === "leader")).toBe(true);
+    expect(run.state.replicas.some(({ status }) => status.role === "leader")).toBe(true);
   });
 
   it("are still checked under light load", () => {

@@ -2,7 +2,7 @@
 // read and write quorums still overlap.
 import { expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
-import { nextBetween, rngStream, Stream } from "../../../src/base/rng.ts";
+import { nextBetween, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
@@ -25,7 +25,7 @@ it("quorum reads keep their guarantees when the other reachable replica is stale
     const workload = { writesPerSecond: 20, readsPerSecond: 60 };
     const cluster = { readPolicy: "quorum", initialLeader: r1 } as const;
     const run = withMonitor(new InlineRun(checkedRunConfig({ seed, replicas: 3, cluster, workload }), tinyDataset));
-    const rng = rngStream(seed, Stream.faults, 5);
+    const rng = rngStream(seed, StreamKind.faults, 5);
     const pass = () => run.runFor(millis(nextBetween(rng, 20, 800)));
     pass();
     run.command({ kind: "isolate", replicaId: r3 });

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from "vitest";
 import { type ReplicaId, replicaIds } from "../../../src/base/ids.ts";
-import { nextBelow, nextBetween, rngStream, Stream } from "../../../src/base/rng.ts";
+import { nextBetween, randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
-import { memberOf } from "../../../src/model/cluster/applyEffects.ts";
+import { replicaRecordOf } from "../../../src/model/cluster/applyEffects.ts";
 import { loseUnsynced } from "../../../src/model/cluster/disk.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { InFlightMessage } from "../../../src/model/cluster/world.ts";
@@ -43,7 +43,7 @@ class DurabilityChecker {
   }
 
   #leftOf(id: ReplicaId): Disk {
-    const disk = { ...memberOf(this.#run.state, id).disk };
+    const disk = { ...replicaRecordOf(this.#run.state, id).disk };
     loseUnsynced(disk, this.#run.state.now);
     return disk;
   }
@@ -57,13 +57,13 @@ class DurabilityChecker {
   #hasStored(id: ReplicaId, index: number): boolean {
     const left = this.#leftOf(id);
     if (index <= left.snapshot.lastIncludedIndex) return true;
-    const { disk } = memberOf(this.#run.state, id);
+    const { disk } = replicaRecordOf(this.#run.state, id);
     const there = termAt(left, index);
     return there !== undefined && (there === termAt(disk, index) || index < disk.snapshot.lastIncludedIndex);
   }
 
   #sent({ from, to, message }: InFlightMessage): void {
-    const sender = replicaIds(this.#run.state.members.length).find((id) => id === from);
+    const sender = replicaIds(this.#run.state.replicas.length).find((id) => id === from);
     if (sender === undefined) return;
     if (message.kind === "appendReply" && message.success) {
       this.#check("copies", this.#hasStored(sender, message.matchIndex), `r${from} has no entry ${message.matchIndex}`);
@@ -76,7 +76,7 @@ class DurabilityChecker {
       this.#check("votes", isStored, `r${from} forgets its vote for r${to}`);
     } else if (message.kind === "clientReply" && message.answer.kind === "acknowledged") {
       const { logIndex } = message.answer.version;
-      const copies = this.#run.state.members.filter(({ id }) => this.#hasStored(id, logIndex)).length;
+      const copies = this.#run.state.replicas.filter(({ id }) => this.#hasStored(id, logIndex)).length;
       const isKept = copies >= replicasToAcknowledge(this.#run.state.config.cluster);
       this.#check("writes", isKept, `entry ${logIndex} is acknowledged at ${copies} copies`);
     }
@@ -91,7 +91,7 @@ class DurabilityChecker {
 
   /** Counts the crashes in which a disk lost the end of its log. */
   #noteCrashes(): void {
-    for (const { id, alive, disk } of this.#run.state.members) {
+    for (const { id, alive, disk } of this.#run.state.replicas) {
       const end = lastLogIndex(disk);
       if (!alive && end < (this.#ends.get(id) ?? 0)) this.counts.crashes += 1;
       this.#ends.set(id, end);
@@ -114,9 +114,9 @@ function hunt({ seeds, parts, bias, slowest }: Hunt): DurabilityChecker["counts"
     const replicas = seed % 2 === 0 ? 3 : 5;
     const promises = new DurabilityChecker(checkedRunConfig({ ...parts, seed, replicas }));
     const { run, broken, counts } = promises;
-    const rng = rngStream(seed, Stream.faults, 9);
+    const rng = rngStream(seed, StreamKind.faults, 9);
     for (const replicaId of replicaIds(replicas)) {
-      const syncTime = millis(nextBelow(rng, 3) === 0 ? 0 : nextBetween(rng, 1, slowest));
+      const syncTime = millis(randomIntBelow(rng, 3) === 0 ? 0 : nextBetween(rng, 1, slowest));
       run.command({ kind: "disk", replicaId, syncTime, lies: false });
     }
     injectWeightedFaults(run, bias, seconds(5), () => false);

@@ -6,7 +6,12 @@ import { rngStream } from "../../../src/base/rng.ts";
 import { compileSimdKernel } from "../../../src/host/kernel.ts";
 import { type Kernel, scalarKernel } from "../../../src/model/vector/dotProductKernel.ts";
 import { HnswGraph, type HnswParams, type Visit } from "../../../src/model/vector/hnsw.ts";
-import { createJournal, type Insertion, levelOf, recordInJournal } from "../../../src/model/vector/hnswInsertionLog.ts";
+import {
+  createInsertionLog,
+  type Insertion,
+  levelOf,
+  recordInsertion,
+} from "../../../src/model/vector/hnswInsertionLog.ts";
 import { ItemMatrix } from "../../../src/model/vector/matrix.ts";
 import { caseCount } from "../../support/cases.ts";
 import { clusteredItems, itemsFromEmbeddings } from "../../support/clusteredVectors.ts";
@@ -51,8 +56,8 @@ function recall(
   return hits / (k * queries.length);
 }
 
-function journalOf(items: Parameters<typeof createJournal>[0], seed = 1): readonly Insertion[] {
-  return createJournal(items, rngStream(seed, 1)).insertions;
+function journalOf(items: Parameters<typeof createInsertionLog>[0], seed = 1): readonly Insertion[] {
+  return createInsertionLog(items, rngStream(seed, 1)).insertions;
 }
 
 describe("a level", () => {
@@ -141,11 +146,11 @@ describe("a graph", () => {
 
   it("keeps its recall when the same vectors are reinserted", () => {
     const items = clusteredItems(7, 24, 300);
-    const journal = createJournal(items, rngStream(1, 1));
+    const journal = createInsertionLog(items, rngStream(1, 1));
     const held = new Map(items.map((item) => [item.id, item]));
     // Reinsert some items several times, while keeping dead nodes fewer than live ones.
     for (const item of [...items.slice(0, 90), ...items.slice(0, 90), ...items.slice(0, 90)]) {
-      recordInJournal(journal, item, held);
+      recordInsertion(journal, item, held);
     }
     expect(journal.insertions).toHaveLength(570);
     const again = graphOf(journal.insertions);
@@ -178,9 +183,9 @@ describe("undoing and redoing insertions", () => {
         const graph = new HnswGraph(scalarKernel(), 12, { m: 4, efConstruction: 16 });
         for (const { kept, branch, added } of stops) {
           const target = [...journal.slice(0, kept), ...(branches[branch] ?? []).slice(0, added)];
-          expect(graph.missing(target)).toBeLessThanOrEqual(target.length);
+          expect(graph.countMissing(target)).toBeLessThanOrEqual(target.length);
           expect(graph.syncWith(target, Number.POSITIVE_INFINITY)).toBe(true);
-          expect(graph.missing(target)).toBe(0);
+          expect(graph.countMissing(target)).toBe(0);
           expect(linksOf(graph)).toEqual(linksOf(graphOf(target, { m: 4, efConstruction: 16 })));
         }
       }),
@@ -191,7 +196,7 @@ describe("undoing and redoing insertions", () => {
   it("is possible in portions", () => {
     const graph = new HnswGraph(scalarKernel(), 12, SHAPE);
     expect(graph.syncWith(journal, 100)).toBe(false);
-    expect(graph.missing(journal)).toBe(120);
+    expect(graph.countMissing(journal)).toBe(120);
     expect(graph.syncWith(journal, 100)).toBe(false);
     expect(graph.syncWith(journal, 100)).toBe(true);
     expect(linksOf(graph)).toEqual(linksOf(graphOf(journal)));

@@ -8,7 +8,7 @@ import {
   graphsInMemory,
   missingInsertions,
 } from "../../../src/model/vector/hnswCache.ts";
-import { createJournal, type Journal } from "../../../src/model/vector/hnswInsertionLog.ts";
+import { createInsertionLog, type InsertionLog } from "../../../src/model/vector/hnswInsertionLog.ts";
 import { clusteredItems } from "../../support/clusteredVectors.ts";
 
 const SHAPE = { m: 4, efConstruction: 16 };
@@ -18,8 +18,8 @@ function held(items: readonly Item[]): ReadonlyMap<string, Item> {
   return new Map(items.map((item) => [item.id, item]));
 }
 
-function built(items: readonly Item[], seed: number): Journal {
-  const journal = createJournal(items, rngStream(seed, 1));
+function built(items: readonly Item[], seed: number): InsertionLog {
+  const journal = createInsertionLog(items, rngStream(seed, 1));
   extendGraph(journal, SHAPE, whole);
   return journal;
 }
@@ -31,35 +31,35 @@ describe("cached graphs", () => {
   it("are shared by equal insertion logs", () => {
     const journal = built(items, 1);
     expect(missingInsertions(structuredClone(journal), SHAPE)).toBe(0);
-    expect(missingInsertions(createJournal(items, rngStream(1, 1)), SHAPE)).toBe(0);
-    expect(missingInsertions(createJournal(items, rngStream(2, 1)), SHAPE)).toBe(40);
+    expect(missingInsertions(createInsertionLog(items, rngStream(1, 1)), SHAPE)).toBe(0);
+    expect(missingInsertions(createInsertionLog(items, rngStream(2, 1)), SHAPE)).toBe(40);
     expect(missingInsertions(journal, { ...SHAPE, m: 8 })).toBe(40);
   });
 
   it("stay with their data, index or none, and go when the data does", () => {
     const journal = built(items, 1);
     const other = built(others, 1);
-    dropOtherGraphs([{ items: held(items) }, { items: held(others), journal: other }]);
+    dropOtherGraphs([{ items: held(items) }, { items: held(others), insertionLog: other }]);
     expect([missingInsertions(journal, SHAPE), missingInsertions(other, SHAPE)]).toEqual([0, 0]);
     dropOtherGraphs([{ items: held(others) }]);
     expect([missingInsertions(journal, SHAPE), missingInsertions(other, SHAPE)]).toEqual([40, 0]);
     // The first item is gone, but the insertion log still identifies the graph.
-    dropOtherGraphs([{ items: held(others.slice(1)), journal: other }]);
+    dropOtherGraphs([{ items: held(others.slice(1)), insertionLog: other }]);
     expect(missingInsertions(other, SHAPE)).toBe(0);
     dropOtherGraphs([{ items: held(others.slice(1)) }]);
     expect(missingInsertions(other, SHAPE)).toBe(40);
   });
 
   /** Builds `count` graphs with different level draws, as repeated index rebuilds would. */
-  function rewritten(owner: number, count: number, data = items): readonly Journal[] {
+  function rewritten(owner: number, count: number, data = items): readonly InsertionLog[] {
     return Array.from({ length: count }, (_, at) => {
-      const journal = createJournal(data, rngStream(100 * owner + at, 1));
+      const journal = createInsertionLog(data, rngStream(100 * owner + at, 1));
       extendGraph(journal, SHAPE, whole, owner);
       return journal;
     });
   }
 
-  const isKept = (journal: Journal) => missingInsertions(journal, SHAPE) === 0;
+  const isKept = (journal: InsertionLog) => missingInsertions(journal, SHAPE) === 0;
 
   it("are limited to the newest few per replica", () => {
     dropOtherGraphs([]);

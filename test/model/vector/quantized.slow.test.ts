@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
-import { nextFraction, type RngState, rngStream, Stream } from "../../../src/base/rng.ts";
+import { nextFraction, type RngState, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { compileSimdKernel } from "../../../src/host/kernel.ts";
 import type { Embedding, Item } from "../../../src/model/protocol/item.ts";
 import { type Kernel, scalarKernel } from "../../../src/model/vector/dotProductKernel.ts";
@@ -50,7 +50,7 @@ function vectorOf(shape: Shape, rng: RngState, centres: readonly Float32Array[],
 
 /** Unit vectors, `count` of them. */
 function vectors(shape: Shape, seed: number, dimension: number, count: number): readonly Embedding[] {
-  const rng = rngStream(seed, Stream.workload);
+  const rng = rngStream(seed, StreamKind.workload);
   const centres = Array.from({ length: 40 }, () => noise(rng, dimension, 1));
   return Array.from({ length: count }, (_, at) => {
     const made = vectorOf(shape, rng, centres, at);

@@ -94,6 +94,6 @@ export function cachePerHost<Value>(create: (host: Host) => Value): (host: Host)
 }
 
 /** The server beside which the simulation places this client. */
-export function findHomeHost({ members }: Pick<Layout, "members">, slot: number): Host {
-  return assertDefined(members.toSorted((a, b) => a.ip.localeCompare(b.ip))[slot % members.length], "a server");
+export function findHomeHost({ replicas }: Pick<Layout, "replicas">, slot: number): Host {
+  return assertDefined(replicas.toSorted((a, b) => a.ip.localeCompare(b.ip))[slot % replicas.length], "a server");
 }

@@ -35,7 +35,7 @@ describe("Cassandra's ring", () => {
 describe("Cassandra's settings", () => {
   it.each([true, false])("reach the server: hinted_handoff_enabled=%s", (value) => {
     const settings = { hinted_handoff_enabled: value };
-    expect(listNodeSettings(toHost(1), { members: [toHost(1)], settings })).toMatchObject(settings);
+    expect(listNodeSettings(toHost(1), { replicas: [toHost(1)], settings })).toMatchObject(settings);
   });
 
   it("reach the client", () => {

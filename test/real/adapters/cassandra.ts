@@ -12,7 +12,7 @@ import { CQL_PORT, prepareNode } from "./cassandraServer.ts";
 
 /** Asks the driver where the real ring stores each key. */
 async function findKeys(layout: Layout, count: number): Promise<ShardKeys> {
-  const names = new Map(layout.members.map(({ ip, name }) => [`${ip}:${CQL_PORT}`, name]));
+  const names = new Map(layout.replicas.map(({ ip, name }) => [`${ip}:${CQL_PORT}`, name]));
   const driver = createDriver(layout);
   await driver.connect();
   const listReplicas = (key: string): readonly string[] =>
@@ -27,8 +27,8 @@ async function findKeys(layout: Layout, count: number): Promise<ShardKeys> {
 }
 
 export function createAdapter(layout: Layout): Adapter {
-  const { members, shards, workload } = layout;
-  const first = assertDefined(members[0], "a node");
+  const { replicas, shards, workload } = layout;
+  const first = assertDefined(replicas[0], "a node");
   const direct = cachePerHost(connectTo);
   // The search for Java blocks the process, so a restart must not repeat it.
   let java: Java | undefined;
@@ -45,15 +45,15 @@ export function createAdapter(layout: Layout): Adapter {
       },
     ],
     async bootstrap(start) {
-      for (const host of members) start(host);
-      for (const host of members)
+      for (const host of replicas) start(host);
+      for (const host of replicas)
         await waitFor(
           `${host.name} to know all nodes`,
           MAX_START_SECONDS,
-          async () => (await countPeers(direct(host))) === members.length - 1,
+          async () => (await countPeers(direct(host))) === replicas.length - 1,
         );
       await createTable(direct(first), assertDefined(shards[0], "a shard").length);
-      for (const host of members)
+      for (const host of replicas)
         await waitFor(`the index on ${host.name}`, MAX_START_SECONDS, () =>
           searchItems(direct(host), ADMIN_TIMEOUT_MS),
         );

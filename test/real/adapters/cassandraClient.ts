@@ -24,9 +24,9 @@ export function readWriteLevel({ settings }: Pick<Layout, "settings">): types.co
   return LEVELS[levelSchema.parse(settings.consistency)];
 }
 
-export function createDriver({ members, workload }: Layout): Driver {
+export function createDriver({ replicas, workload }: Layout): Driver {
   return new Driver({
-    contactPoints: members.map(({ ip }) => ip),
+    contactPoints: replicas.map(({ ip }) => ip),
     localDataCenter: DATA_CENTRE,
     socketOptions: { readTimeout: toMillis(workload.clientTimeout) },
     // The driver tries another node after a timeout only if the request is idempotent.

@@ -42,14 +42,14 @@ const LOG_CONFIG = `<configuration>
 `;
 
 /** The contents of cassandra.yaml. Every timeout keeps its default. */
-export function listNodeSettings(host: Host, { members, settings }: Pick<Layout, "members" | "settings">): object {
-  const seeds = members.map(({ ip }) => ip).join();
+export function listNodeSettings(host: Host, { replicas, settings }: Pick<Layout, "replicas" | "settings">): object {
+  const seeds = replicas.map(({ ip }) => ip).join();
   return {
     cluster_name: "drill",
     partitioner: "org.apache.cassandra.dht.Murmur3Partitioner",
     endpoint_snitch: "SimpleSnitch",
     num_tokens: 1,
-    initial_token: `${chooseToken(host, members)}`,
+    initial_token: `${chooseToken(host, replicas)}`,
     // Seeds do not stream when they first join, so all nodes can start at once.
     seed_provider: [{ class_name: "org.apache.cassandra.locator.SimpleSeedProvider", parameters: [{ seeds }] }],
     listen_address: host.ip,

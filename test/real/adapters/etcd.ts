@@ -5,7 +5,7 @@ import type { Host, Layout } from "../rig/layout.ts";
 import { type Adapter, toWrittenItems } from "./adapter.ts";
 import { buildEtcdCommand, clientUrlOf, findEtcdLeader, moveEtcdLeader, readEtcdRole } from "./etcdServer.ts";
 
-export function createAdapter({ members, settings, workload }: Layout): Adapter {
+export function createAdapter({ replicas, settings, workload }: Layout): Adapter {
   const flags = Object.entries(settings).map(([name, value]) => `--${name}=${value}`);
   const connectTo = (hosts: readonly Host[]): Etcd3 =>
     new Etcd3({
@@ -14,15 +14,15 @@ export function createAdapter({ members, settings, workload }: Layout): Adapter 
     });
   return {
     listServices: (host) => [
-      { name: "etcd", kind: "server", prepare: () => [...buildEtcdCommand(host, members), ...flags] },
+      { name: "etcd", kind: "server", prepare: () => [...buildEtcdCommand(host, replicas), ...flags] },
     ],
     async bootstrap(start) {
-      for (const host of members) start(host);
-      await findEtcdLeader(members);
+      for (const host of replicas) start(host);
+      await findEtcdLeader(replicas);
     },
     readRole: readEtcdRole,
     async connect() {
-      const client = connectTo(members);
+      const client = connectTo(replicas);
       return { write: (key) => client.put(key).value("x").exec() };
     },
     // A serializable read needs no majority.

@@ -3,12 +3,12 @@ import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/defaults.ts
 import type { Host } from "../rig/layout.ts";
 import { createLoadBalancer } from "./loadBalancer.ts";
 
-const members = [2, 1, 3].map((n) => ({ name: `r${n}`, ip: `127.1.0.1${n}` }));
+const replicas = [2, 1, 3].map((n) => ({ name: `r${n}`, ip: `127.1.0.1${n}` }));
 const readName = async ({ name }: Host) => name;
 const fail = () => Promise.reject(new Error("failed"));
 
 function balance(listening: string[], alive: string[] = listening) {
-  return createLoadBalancer({ members, workload: DEFAULT_WORKLOAD }, 0, {
+  return createLoadBalancer({ replicas, workload: DEFAULT_WORKLOAD }, 0, {
     isListening: async ({ name }) => listening.includes(name),
     checkAlive: async ({ name }) => alive.includes(name) || fail(),
   });

@@ -42,15 +42,15 @@ export function createNodeChecks({ workload }: Layout, port: number, path: strin
  * times out is not repeated, but later ones go to another live node, if the client can reach one.
  */
 export function createLoadBalancer(
-  layout: Pick<Layout, "members" | "workload">,
+  layout: Pick<Layout, "replicas" | "workload">,
   slot: number,
   checks: NodeChecks,
 ): SendBalanced {
-  const { members, workload } = layout;
+  const { replicas, workload } = layout;
   let current = findHomeHost(layout, slot);
 
   const leave = async (failed: Host): Promise<void> => {
-    const others = members.filter((host) => host !== failed);
+    const others = replicas.filter((host) => host !== failed);
     const next = await Promise.any(others.map((host) => checks.checkAlive(host).then(() => host))).catch(() => failed);
     if (current === failed) current = next;
   };
@@ -58,9 +58,9 @@ export function createLoadBalancer(
   return async <Value>(request: (host: Host) => Promise<Value>): Promise<Value> => {
     let host = current;
     const forward = async (): Promise<Value> => {
-      for (let tried = 0; tried < members.length; tried += 1) {
+      for (let tried = 0; tried < replicas.length; tried += 1) {
         if (await checks.isListening(host)) return request(host);
-        const next = assertDefined(members[(members.indexOf(host) + 1) % members.length], "the next node");
+        const next = assertDefined(replicas[(replicas.indexOf(host) + 1) % replicas.length], "the next node");
         if (current === host) current = next;
         host = next;
       }

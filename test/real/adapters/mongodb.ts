@@ -18,8 +18,8 @@ function itemsOf(client: MongoClient): Collection<{ _id: string }> {
   return client.db("drill").collection("items");
 }
 
-export function createAdapter({ members, settings }: Layout): Adapter {
-  const first = assertDefined(members[0], "the first primary");
+export function createAdapter({ replicas, settings }: Layout): Adapter {
+  const first = assertDefined(replicas[0], "the first primary");
   const direct = cachePerHost(
     ({ ip }) =>
       new MongoClient(`mongodb://${ip}`, { directConnection: true, serverSelectionTimeoutMS: ADMIN_TIMEOUT_MS }),
@@ -34,12 +34,12 @@ export function createAdapter({ members, settings }: Layout): Adapter {
       return [{ name: "mongod", kind: "server", prepare: () => [...command, ...LIGHT_SERVER] }];
     },
     async bootstrap(start) {
-      for (const host of members) start(host);
-      for (const host of members)
+      for (const host of replicas) start(host);
+      for (const host of replicas)
         await waitFor(`${host.name} to listen`, MAX_START_SECONDS, () => direct(host).connect());
       const configuration = {
         _id: REPLICA_SET,
-        members: members.map(({ ip }, _id) => ({ _id, host: `${ip}:27017` })),
+        members: replicas.map(({ ip }, _id) => ({ _id, host: `${ip}:27017` })),
         settings: {
           electionTimeoutMillis: settings["settings.electionTimeoutMillis"],
           heartbeatIntervalMillis: settings["settings.heartbeatIntervalMillis"],
@@ -47,10 +47,10 @@ export function createAdapter({ members, settings }: Layout): Adapter {
       };
       await ask(first, { replSetInitiate: configuration });
       // A write to all members proves that each has chosen a source to replicate from.
-      const writeConcern = { w: members.length, wtimeoutMS: 20_000 };
+      const writeConcern = { w: replicas.length, wtimeoutMS: 20_000 };
       await waitFor("replication", MAX_START_SECONDS, () =>
         Promise.any(
-          members.map((host) => direct(host).db("drill").collection("ready").insertOne({}, { writeConcern })),
+          replicas.map((host) => direct(host).db("drill").collection("ready").insertOne({}, { writeConcern })),
         ),
       );
     },
@@ -63,7 +63,7 @@ export function createAdapter({ members, settings }: Layout): Adapter {
     async connect() {
       const { "writeConcern.w": w, serverSelectionTimeoutMS } = settings;
       // The driver gives up on writes that it could not send in time, but still hears late answers.
-      const client = new MongoClient(`mongodb://${members.map(({ ip }) => ip).join()}`, {
+      const client = new MongoClient(`mongodb://${replicas.map(({ ip }) => ip).join()}`, {
         replicaSet: REPLICA_SET,
         readPreference: ReadPreference.fromString(`${settings.readPreference}`),
         writeConcern: { w: w === "majority" ? w : Number(w), journal: true },

@@ -43,9 +43,9 @@ function readHits(body: unknown): Items {
 }
 
 export function createAdapter(layout: Layout): Adapter {
-  const { members, controllers, settings, shards, workload } = layout;
-  const first = assertDefined(members[0], "a data node");
-  const nodes = [...members, ...controllers.filter((host) => !includesHost(members, host))];
+  const { replicas, controllers, settings, shards, workload } = layout;
+  const first = assertDefined(replicas[0], "a data node");
+  const nodes = [...replicas, ...controllers.filter((host) => !includesHost(replicas, host))];
   const direct = cachePerHost(
     (host) => new Client({ node: urlOf(host), requestTimeout: ADMIN_TIMEOUT_MS, maxRetries: 0 }),
   );
@@ -83,7 +83,7 @@ export function createAdapter(layout: Layout): Adapter {
     listServices: (host) => [
       {
         name: "opensearch",
-        kind: includesHost(members, host) ? "server" : "controller",
+        kind: includesHost(replicas, host) ? "server" : "controller",
         prepare: (folder) => prepareNode(host, folder, layout, !isFounded && host.name === controllers[0]?.name),
       },
     ],
@@ -130,7 +130,7 @@ export function createAdapter(layout: Layout): Adapter {
     },
     async connect() {
       const routes = await findRoutes();
-      const client = new Client({ nodes: members.map(urlOf), requestTimeout: toMillis(workload.clientTimeout) });
+      const client = new Client({ nodes: replicas.map(urlOf), requestTimeout: toMillis(workload.clientTimeout) });
       const locate = (id: string, shard: number) => ({
         index: INDEX,
         id,

@@ -25,13 +25,13 @@ const JAVA_OPTIONS = [
   "-Dopensearch.bundled_jdk=false",
 ];
 
-function listNodeSettings(host: Host, { members, controllers, settings }: Layout): object {
+function listNodeSettings(host: Host, { replicas, controllers, settings }: Layout): object {
   return {
     ...Object.fromEntries(Object.entries(settings).filter(([name]) => name.startsWith("cluster."))),
     "cluster.name": "drill",
     "node.name": host.name,
     "node.roles": [
-      ...(includesHost(members, host) ? ["data"] : []),
+      ...(includesHost(replicas, host) ? ["data"] : []),
       ...(includesHost(controllers, host) ? ["cluster_manager"] : []),
     ],
     "network.host": host.ip,

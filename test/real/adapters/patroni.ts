@@ -63,10 +63,10 @@ async function listSynchronous(host: Host): Promise<readonly string[]> {
 }
 
 export function createAdapter(layout: Layout): Adapter {
-  const { members, controllers, settings, shards } = layout;
-  const first = assertDefined(members[0], "the first primary");
+  const { replicas, controllers, settings, shards } = layout;
+  const first = assertDefined(replicas[0], "the first primary");
   const synchronousCount = settings.synchronous_mode
-    ? Math.min(Number(settings.synchronous_node_count), members.length - 1)
+    ? Math.min(Number(settings.synchronous_node_count), replicas.length - 1)
     : 0;
   const inSync = (shards[0] ?? []).slice(1, 1 + synchronousCount);
   const admin = createPools("postgres", ADMIN_TIMEOUT_MS);
@@ -94,7 +94,7 @@ export function createAdapter(layout: Layout): Adapter {
         return ["patroni", "patroni.yml"];
       };
       const patroni: Service = { name: "patroni", kind: "server", prepare };
-      return [...(includesHost(controllers, host) ? [etcd] : []), ...(includesHost(members, host) ? [patroni] : [])];
+      return [...(includesHost(controllers, host) ? [etcd] : []), ...(includesHost(replicas, host) ? [patroni] : [])];
     },
     async bootstrap(start) {
       for (const host of controllers) start(host, "controller");
@@ -103,7 +103,7 @@ export function createAdapter(layout: Layout): Adapter {
       start(first, "server");
       await waitForRole(first, "leader");
       // Patroni keeps the synchronous standbys that it has, so the scenario's start first.
-      const standbys = members.slice(1);
+      const standbys = replicas.slice(1);
       for (const host of standbys.filter(({ name }) => inSync.includes(name))) start(host, "server");
       await waitForSynchronous(first);
       await createCatalogue(admin(first), layout);

@@ -61,7 +61,7 @@ export async function searchCatalogue(pool: pg.Pool): Promise<{ readonly isStand
 }
 
 export function connectToPostgres(layout: Layout, slot: number): Client {
-  const { members, workload } = layout;
+  const { replicas, workload } = layout;
   const poolOf = createPools(CLIENT_ROLE, toMillis(workload.clientTimeout));
   const embeddings = listEmbeddings(layout);
   const pickEmbedding = (at: number): readonly number[] =>
@@ -79,7 +79,7 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
   };
 
   const change = async (statement: string, values: unknown[]): Promise<void> => {
-    const host = primary ?? (await Promise.any(members.map(confirmPrimary)));
+    const host = primary ?? (await Promise.any(replicas.map(confirmPrimary)));
     primary = host;
     try {
       await poolOf(host).query(statement, values);
@@ -100,10 +100,10 @@ export function connectToPostgres(layout: Layout, slot: number): Client {
     // Like the preset's clients, it asks one server, and looks for another only after an error.
     async search(query) {
       const nearest = assertDefined(
-        members[(members.indexOf(findHomeHost(layout, slot)) + failovers) % members.length],
+        replicas[(replicas.indexOf(findHomeHost(layout, slot)) + failovers) % replicas.length],
         "a server",
       );
-      const host = searched ?? (searchesPrimary ? await Promise.any(members.map(confirmPrimary)) : nearest);
+      const host = searched ?? (searchesPrimary ? await Promise.any(replicas.map(confirmPrimary)) : nearest);
       searched = host;
       try {
         const { rows } = await poolOf(host).query(SEARCH, [JSON.stringify(pickEmbedding(query)), workload.k]);

@@ -32,7 +32,7 @@ afterEach(() => {
 
 describe("Qdrant's command line", () => {
   const build = (host: Host, isFirstStart: boolean, settings: Layout["settings"] = {}): string =>
-    buildCommand(host, { members: [R1, R2], controllers: [R2, R1, VOTER], settings }, isFirstStart).join(" ");
+    buildCommand(host, { replicas: [R1, R2], controllers: [R2, R1, VOTER], settings }, isFirstStart).join(" ");
 
   it.each<Layout["settings"]>([{}, { update_rate_limit: 64 }, { update_rate_limit: "default", ordering: "medium" }])(
     "disables telemetry and binds only the node's address with %o",

@@ -30,7 +30,7 @@ async function hasJoined(host: Host): Promise<boolean> {
 }
 
 export function createAdapter(layout: Layout): Adapter {
-  const { members, settings, shards, workload } = layout;
+  const { replicas, settings, shards, workload } = layout;
   const nodes = listNodes(layout);
   const founder = assertDefined(nodes[0], "a node");
   /** A node that has been ready stays ready until its process ends. */
@@ -48,7 +48,7 @@ export function createAdapter(layout: Layout): Adapter {
     listServices: (host) => [
       {
         name: "qdrant",
-        kind: includesHost(members, host) ? "server" : "controller",
+        kind: includesHost(replicas, host) ? "server" : "controller",
         prepare() {
           readyNodes.delete(host.name);
           return buildCommand(host, layout, isFirstStart);

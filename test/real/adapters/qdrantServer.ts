@@ -8,7 +8,7 @@ export const COLLECTION = "items";
 const PEER_PORT = 6335;
 const NO_TELEMETRY = "--disable-telemetry";
 
-type ServerLayout = Pick<Layout, "members" | "controllers" | "settings">;
+type ServerLayout = Pick<Layout, "replicas" | "controllers" | "settings">;
 
 export function urlOf({ ip }: Host, port: number = HTTP_PORT): string {
   return `http://${ip}:${port}`;
@@ -23,14 +23,14 @@ export function readQdrantVersion(): string | undefined {
 }
 
 /** The first node founds the cluster, and so leads Raft. */
-export function listNodes({ members, controllers }: ServerLayout): readonly Host[] {
-  return [...controllers, ...members.filter((host) => !includesHost(controllers, host))];
+export function listNodes({ replicas, controllers }: ServerLayout): readonly Host[] {
+  return [...controllers, ...replicas.filter((host) => !includesHost(controllers, host))];
 }
 
 /** With ordering=medium, a shard's replica with the highest peer id leads it. */
-function choosePeerId(host: Host, { members, settings }: ServerLayout): number | undefined {
-  const at = members.findIndex(({ name }) => name === host.name);
-  return settings.ordering === "medium" && at >= 0 ? members.length - at : undefined;
+function choosePeerId(host: Host, { replicas, settings }: ServerLayout): number | undefined {
+  const at = replicas.findIndex(({ name }) => name === host.name);
+  return settings.ordering === "medium" && at >= 0 ? replicas.length - at : undefined;
 }
 
 /** After its first start, even the founder names a peer, because with an empty disk it would found a second cluster. */

@@ -54,8 +54,8 @@ function defineService({ ip }: Host, kind: Service["kind"], lines: readonly stri
   return { name, kind, prepare };
 }
 
-export function createAdapter({ members, controllers, settings, workload }: Layout): Adapter {
-  const first = assertDefined(members[0], "the first master");
+export function createAdapter({ replicas, controllers, settings, workload }: Layout): Adapter {
+  const first = assertDefined(replicas[0], "the first master");
   const { "down-after-milliseconds": downAfter, client, ...serverSettings } = settings;
   const serverLines = (host: Host): readonly string[] => [
     ...Object.entries(serverSettings).map(([name, value]) => `${name} ${value}`),
@@ -67,15 +67,15 @@ export function createAdapter({ members, controllers, settings, workload }: Layo
   ];
   return {
     listServices: (host) => [
-      ...(includesHost(members, host) ? [defineService(host, "server", serverLines(host))] : []),
+      ...(includesHost(replicas, host) ? [defineService(host, "server", serverLines(host))] : []),
       ...(includesHost(controllers, host) ? [defineService(host, "controller", sentinelLines)] : []),
     ],
     async bootstrap(start) {
-      for (const host of members) start(host, "server");
+      for (const host of replicas) start(host, "server");
       // A Sentinel asks for the master's replicas only every 10 s.
-      await waitForInfo(first, "server", `connected_slaves:${members.length - 1}`);
+      await waitForInfo(first, "server", `connected_slaves:${replicas.length - 1}`);
       for (const host of controllers) start(host, "controller");
-      const everyone = `slaves=${members.length - 1},sentinels=${controllers.length}`;
+      const everyone = `slaves=${replicas.length - 1},sentinels=${controllers.length}`;
       for (const host of controllers) await waitForInfo(host, "controller", everyone);
     },
     async readRole(host) {

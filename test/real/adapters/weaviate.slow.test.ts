@@ -42,7 +42,7 @@ async function listStarts(layout: Layout): Promise<readonly { host: Host; comman
     }),
   );
   await adapter.bootstrap(start, async () => undefined);
-  for (const host of layout.members) start(host);
+  for (const host of layout.replicas) start(host);
   return starts;
 }
 
@@ -52,7 +52,7 @@ describe("Weaviate's command line", () => {
     async (settings: readonly string[]) => {
       const layout = planLayout(settings);
       const starts = await listStarts(layout);
-      expect(starts.length).toBeGreaterThanOrEqual(2 * layout.members.length);
+      expect(starts.length).toBeGreaterThanOrEqual(2 * layout.replicas.length);
       for (const { host, command } of starts) {
         expect(command.slice(0, 2)).toEqual(["env", "DISABLE_TELEMETRY=true"]);
         expect(command).toContain(`CLUSTER_BIND_ADDR=${host.ip}`);

@@ -40,9 +40,9 @@ function waitInSetup<Value>(what: string, check: () => Promise<Value | false>): 
 }
 
 export function createAdapter(layout: Layout): Adapter {
-  const { members, controllers, shards, workload } = layout;
-  const nodes = [...members, ...controllers.filter((host) => !includesHost(members, host))];
-  const founder = assertDefined(controllers[0] ?? members[0], "the Raft leader");
+  const { replicas, controllers, shards, workload } = layout;
+  const nodes = [...replicas, ...controllers.filter((host) => !includesHost(replicas, host))];
+  const founder = assertDefined(controllers[0] ?? replicas[0], "the Raft leader");
   const folders = new Map<string, string>();
   let voters: readonly Host[] = nodes;
 
@@ -77,7 +77,7 @@ export function createAdapter(layout: Layout): Adapter {
     listServices: (host) => [
       {
         name: "weaviate",
-        kind: includesHost(members, host) ? "server" : "controller",
+        kind: includesHost(replicas, host) ? "server" : "controller",
         prepare(folder) {
           folders.set(host.name, folder);
           return buildCommand(host, folder, voters, layout);

@@ -51,7 +51,7 @@ describe("the real runs of a drill", () => {
   it("take their settings from the database's table, after its corrections", () => {
     const { layout } = planOne("--preset patroni --set ttl=25 --set cluster.replicas=3 --failure leader-crash");
     expect(layout.settings).toMatchObject({ ttl: 25, loop_wait: 5, retry_timeout: 10, synchronous_mode: false });
-    expect([names(layout.members), names(layout.controllers)]).toEqual([["r1", "r2", "r3"], ["controller1"]]);
+    expect([names(layout.replicas), names(layout.controllers)]).toEqual([["r1", "r2", "r3"], ["controller1"]]);
   });
 
   it("do not add the restart time to a server's own start", () => {
@@ -72,7 +72,7 @@ describe("the real runs of a drill", () => {
     );
     const leads = runs.map(({ cell, plan }) => [
       cell.ledController,
-      plan.layout.controllers[0]?.name === plan.layout.members[0]?.name,
+      plan.layout.controllers[0]?.name === plan.layout.replicas[0]?.name,
     ]);
     expect(leads).toEqual([
       ["no", false],

@@ -79,7 +79,7 @@ function planTask(task: FailureTask, database: RealDatabase, extraSettings: Sett
     throw new InputError(
       `${failure}: would take ${Math.round(lastStep)} s in real time, but the rig's limit is ${MAX_FAULT_SECONDS} s. Use shorter timeouts or a shorter --fault-length.`,
     );
-  const starts = failure === "rolling-restart" ? 1 + plan.layout.members.length : 1;
+  const starts = failure === "rolling-restart" ? 1 + plan.layout.replicas.length : 1;
   return {
     cell: {
       failure,

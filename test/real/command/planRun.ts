@@ -3,7 +3,7 @@ import { assertDefined } from "../../../src/base/assert.ts";
 import { isReplica, replicaIds } from "../../../src/base/ids.ts";
 import { listRows, readSettings, type SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
 import { parseDuration } from "../../../src/data/formats/duration.ts";
-import type { ActionFile } from "../../../src/data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../../../src/data/scenarios/actions/actionSchema.ts";
 import { expandSettings } from "../../../src/data/scenarios/databases/databaseSettings.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
 import type { ScenarioFile } from "../../../src/data/scenarios/schema.ts";
@@ -64,7 +64,7 @@ function planLayout(scenario: ScenarioFile, config: RunConfig, database: RealDat
     database: database.id,
     settings: readFullSettings(scenario, config, database),
     readPolicy: config.cluster.readPolicy,
-    members: members.toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader)),
+    replicas: members.toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader)),
     controllers:
       placed.length > 0 ? placed : Array.from({ length: database.controllerMachines }, (_, at) => ownHost(at)),
     shards,
@@ -72,7 +72,7 @@ function planLayout(scenario: ScenarioFile, config: RunConfig, database: RealDat
   };
 }
 
-function planStep(action: ActionFile, config: RunConfig): FaultStep {
+function planStep(action: EncodedAction, config: RunConfig): FaultStep {
   const at = parseDuration(assertDefined(action.at, "the time of an action"));
   switch (action.do) {
     case "crash":

@@ -76,7 +76,9 @@ async function warmUp(client: Client, name: string, { shards, workload }: Layout
 export async function connectClients(plan: RunPlan, adapter: Adapter, items: ItemSupply): Promise<Connections> {
   const { layout, steps, isolatedClients } = plan;
   const { collection } = adapter;
-  const isolated = layout.members.find(({ name }) => steps.some((step) => step.do === "isolate" && step.host === name));
+  const isolated = layout.replicas.find(({ name }) =>
+    steps.some((step) => step.do === "isolate" && step.host === name),
+  );
   const remotes = new Map<Host, RemoteClient>();
   const connect = async (name: string, slot: number): Promise<Client> => {
     if (isolated === undefined || !isolatedClients.includes(name)) return adapter.connect(slot);

@@ -19,7 +19,7 @@ export interface Layout {
   readonly settings: SettingValues;
   readonly readPolicy: ReadPolicy;
   /** The data machines. If the data has a leader, the first leads it at the start, or with shards, leads the first shard. */
-  readonly members: readonly Host[];
+  readonly replicas: readonly Host[];
   /** The machines of the controller or the metadata's Raft group, which may be data machines too. The first leads it at the start. */
   readonly controllers: readonly Host[];
   /** For each shard, or for the only cluster, the names of its machines, with the leader first. */

@@ -32,7 +32,7 @@ export class RealCluster {
   constructor(layout: Layout, adapter: Adapter, logFolder: string) {
     this.#layout = layout;
     this.#adapter = adapter;
-    const hosts = [...layout.members, ...layout.controllers];
+    const hosts = [...layout.replicas, ...layout.controllers];
     this.#machines = new Map(
       hosts.map((host) => [host.name, new Machine(host, adapter.listServices(host), logFolder)]),
     );
@@ -78,7 +78,7 @@ export class RealCluster {
 
   /** The roles of the data machines whose server runs. */
   async #readRoles(): Promise<Roles> {
-    const serving = this.#layout.members.filter(({ name }) => this.#machine(name).isServing);
+    const serving = this.#layout.replicas.filter(({ name }) => this.#machine(name).isServing);
     // A server that does not answer is still starting or recovering.
     const readRole = (host: Host): Promise<Role> => this.#adapter.readRole(host).catch(() => "busy");
     return Promise.all(serving.map(async (host) => [host, await readRole(host)] as const));
@@ -102,7 +102,7 @@ export class RealCluster {
       (host, kind) => this.#machine(host.name).start(kind),
       (host) => this.#machine(host.name).shutDown(),
     );
-    const [leader, wanted] = [await this.#settle(), assertDefined(this.#layout.members[0], "the first leader")];
+    const [leader, wanted] = [await this.#settle(), assertDefined(this.#layout.replicas[0], "the first leader")];
     if (leader === null || leader === wanted) return;
     await this.#adapter.handOver?.(leader, wanted);
     await waitFor(`${wanted.name} to lead`, MAX_SETTLING_SECONDS, async () => (await this.#settle()) === wanted);
@@ -115,7 +115,7 @@ export class RealCluster {
       this.#findSettledLeader(),
       this.#adapter.hasPlannedRoles?.(),
     ]);
-    return hasOtherRoles && (leader === null || leader === this.#layout.members[0]);
+    return hasOtherRoles && (leader === null || leader === this.#layout.replicas[0]);
   }
 
   async apply(step: FaultStep): Promise<void> {
@@ -141,7 +141,7 @@ export class RealCluster {
       case "isolate":
         return setReachable(this.#machine(step.host).host, false);
       case "heal":
-        for (const host of this.#layout.members) await setReachable(host, true);
+        for (const host of this.#layout.replicas) await setReachable(host, true);
         return;
       case "crashController":
         await Promise.all(controllers.map((machine) => machine.stop("SIGKILL", "controller")));
@@ -158,9 +158,9 @@ export class RealCluster {
 
   /** The leader goes last, and hands over first if the database has a command for that. */
   async #restartAll(downtime: Micros): Promise<void> {
-    const { members } = this.#layout;
-    for (const host of [...members.slice(1), ...members.slice(0, 1)]) {
-      const successor = members.find((other) => other !== host);
+    const { replicas } = this.#layout;
+    for (const host of [...replicas.slice(1), ...replicas.slice(0, 1)]) {
+      const successor = replicas.find((other) => other !== host);
       if ((await this.#settle()) === host && successor !== undefined && this.#adapter.handOver !== undefined) {
         await this.#adapter.handOver(host, successor);
         await sleep(HANDOVER_GRACE_MS);

@@ -11,13 +11,13 @@ import { haveSearchesSettled, judgeRealSearches, wereSearchesClean } from "./rea
 import { isLost, type MeteredRequest } from "./requestMeter.ts";
 import { SearchWatch } from "./searchWatch.ts";
 
-const members = [1, 2].map((n) => ({ name: `r${n}`, ip: `127.1.0.1${n}` }));
+const replicas = [1, 2].map((n) => ({ name: `r${n}`, ip: `127.1.0.1${n}` }));
 const plan: RunPlan = {
   layout: {
     database: "opensearch",
     settings: {},
     readPolicy: "any",
-    members,
+    replicas,
     controllers: [],
     shards: [["r1", "r2"]],
     workload: { ...DEFAULT_WORKLOAD, searchesPerSecond: 2 },

@@ -65,7 +65,7 @@ export class SearchWatch {
 
   async probe(): Promise<void> {
     const sentAt = this.#run.now();
-    const answers = await Promise.all(this.#run.plan.layout.members.map((host) => this.#ask(host)));
+    const answers = await Promise.all(this.#run.plan.layout.replicas.map((host) => this.#ask(host)));
     this.#probes.push({ sentAt, answers });
   }
 
@@ -92,7 +92,7 @@ export class SearchWatch {
       const unfound = Object.keys(stored).filter((key) => found !== null && found[key] === undefined);
       this.#unfound.set(host, [unfound, this.#unfound.get(host)?.[0] ?? []]);
     };
-    await Promise.allSettled(plan.layout.members.map(check));
+    await Promise.allSettled(plan.layout.replicas.map(check));
   }
 
   /** Call this when the writes have stopped. */

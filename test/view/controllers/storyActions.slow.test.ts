@@ -19,7 +19,7 @@ import { advanceBy, currentStory, seekAndWait } from "../../support/pagePlayback
 async function waitForButton(page: HeadlessPage): Promise<Story> {
   for (let tries = 0; tries < 40; tries += 1) {
     await advanceBy(page, millis(200));
-    if (currentStory(page).step !== undefined) break;
+    if (currentStory(page).button !== undefined) break;
   }
   const asked = currentStory(page);
   await advanceBy(page, millis(600));
@@ -28,14 +28,14 @@ async function waitForButton(page: HeadlessPage): Promise<Story> {
 }
 
 /** Presses the story's button and applies the updates that the UI would make. */
-async function press(page: HeadlessPage, { step }: Story): Promise<void> {
+async function press(page: HeadlessPage, { button }: Story): Promise<void> {
   const { session, store } = page;
-  if (step === undefined) throw new Error("there is no button");
-  await performStoryAction(page, step.action);
+  if (button === undefined) throw new Error("there is no button");
+  await performStoryAction(page, button.action);
   await session.pause();
   // In the app, the conflict rule view records that it was seen.
-  if (step.action.kind === "compareRules") store.patchState({ seenConflictAt: store.getState().conflict?.at });
-  if (step.action.kind !== "search") return;
+  if (button.action.kind === "compareRules") store.patchState({ seenConflictAt: store.getState().conflict?.at });
+  if (button.action.kind !== "search") return;
   const { query } = store.getState();
   if (query.vector === undefined) throw new Error("nothing was asked");
   store.patchState({ comparison: await session.query("search", query.vector, 5) });
@@ -70,7 +70,7 @@ describe("story buttons", () => {
     await seekAndWait(page, seconds(5));
     for (const [sentence, button] of GUIDED_TOUR) {
       const story = await waitForButton(page);
-      expect([story.sentence, story.step?.label ?? ""].map(maskReplicaNames)).toEqual([sentence, button]);
+      expect([story.headline, story.button?.label ?? ""].map(maskReplicaNames)).toEqual([sentence, button]);
       if (button !== GUIDED_TOUR.at(-1)?.[1]) await press(page, story);
     }
     // Two buttons replayed the run, and each saved the previous run as a branch.
@@ -84,7 +84,7 @@ describe("story buttons", () => {
     await undoRun(page);
     await undoRun(page);
     await vi.waitFor(() =>
-      expect(selectStory(store.getState()).sentence).toMatch(/acknowledged writes? (?:was|were) lost/),
+      expect(selectStory(store.getState()).headline).toMatch(/acknowledged writes? (?:was|were) lost/),
     );
   });
 
@@ -95,8 +95,8 @@ describe("story buttons", () => {
       await waitForButton(page);
       for (const span of [1, 1, 2, 56]) {
         await advanceBy(page, seconds(span));
-        const { sentence, step } = currentStory(page);
-        expect([sentence, step?.label ?? ""].map(maskReplicaNames)).toEqual(expected);
+        const { headline, button } = currentStory(page);
+        expect([headline, button?.label ?? ""].map(maskReplicaNames)).toEqual(expected);
       }
       await press(page, currentStory(page));
     }
@@ -127,9 +127,9 @@ describe("story buttons", () => {
     await session.setPlaybackRate(0.05);
     await runsAt(0.05);
     await performStoryAction(page, {
-      kind: "give",
+      kind: "sendCommands",
       commands: [{ kind: "isolate", replicaId: replicaId(1) }],
-      isReal: true,
+      playsRealTime: true,
     });
     expect(store.getState().notice).toMatchObject({
       text: "Switched to real speed. This would take too long in slow motion.",
@@ -141,7 +141,7 @@ describe("story buttons", () => {
     await redoRun(page);
     await runsAt(1);
     // Undoing an action that did not change the speed keeps the user's speed.
-    await performStoryAction(page, { kind: "give", commands: [{ kind: "heal" }] });
+    await performStoryAction(page, { kind: "sendCommands", commands: [{ kind: "heal" }] });
     await session.setPlaybackRate(0.5);
     await runsAt(0.5);
     await undoRun(page);
@@ -151,7 +151,7 @@ describe("story buttons", () => {
 
   it("report when there is no fault to replay", async () => {
     const page = await createHeadlessPage();
-    await performStoryAction(page, { kind: "again", at: seconds(1), quorumSize: 2 });
+    await performStoryAction(page, { kind: "replayWithQuorum", at: seconds(1), quorumSize: 2 });
     expect(page.store.getState().notice?.text).toMatch(/^There is no partition or crash to replay/);
   });
 });

@@ -3,7 +3,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
 import { type Address, clientId, clientIds, replicaIds } from "../../../src/base/ids.ts";
-import { nextChance, rngStream, Stream } from "../../../src/base/rng.ts";
+import { nextChance, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { seconds } from "../../../src/base/units.ts";
 import badImport from "../../../src/data/scenarios/prepared/bad-import.json" with { type: "json" };
 import { defaultInputs } from "../../../src/host/firstRun.ts";
@@ -29,11 +29,11 @@ async function giveAt(page: HeadlessPage, at: number, command: Command): Promise
 
 async function headlineAt(page: HeadlessPage, at: number): Promise<string> {
   await seekAndWait(page, seconds(at));
-  return currentStory(page).sentence;
+  return currentStory(page).headline;
 }
 
 async function pressButton(page: HeadlessPage): Promise<void> {
-  await performStoryAction(page, assertDefined(currentStory(page).step, "a button").action);
+  await performStoryAction(page, assertDefined(currentStory(page).button, "a button").action);
 }
 
 async function openCluster(page: HeadlessPage, cluster: Partial<ClusterConfig>, seed?: number): Promise<void> {
@@ -49,7 +49,7 @@ async function openCluster(page: HeadlessPage, cluster: Partial<ClusterConfig>, 
 async function searchForNewest({ store, session }: HeadlessPage): Promise<void> {
   const puts = store
     .getState()
-    .feed.flatMap(({ fact }) =>
+    .eventFeed.flatMap(({ fact }) =>
       fact.kind === "writeAcknowledged" && fact.operation.kind === "put" ? fact.operation : [],
     );
   const {
@@ -66,7 +66,7 @@ describe("the headline", () => {
     const page = await createHeadlessPage();
     await giveAt(page, 5, createKillCommand(r1));
     await giveAt(page, 7, { kind: "restart", replicaId: r1 });
-    await vi.waitFor(() => expect(currentStory(page).sentence).toBe("r1 is back and catching up."));
+    await vi.waitFor(() => expect(currentStory(page).headline).toBe("r1 is back and catching up."));
     expect(await headlineAt(page, 40)).toBe("r1 is back and has caught up.");
     expect(await headlineAt(page, 7.001)).toBe("r1 is back and catching up.");
   });
@@ -96,12 +96,12 @@ describe("the headline", () => {
     );
     expect(currentStory(page).reason).toMatch(/^r6 lacks a majority and cannot acknowledge writes\./);
     await searchForNewest(page);
-    expect(currentStory(page).sentence).toBe(headline);
+    expect(currentStory(page).headline).toBe(headline);
     await setReplicationMode(page, "leaderless");
     await page.session.pause();
     await seekAndWait(page, seconds(12));
     await searchForNewest(page);
-    expect(currentStory(page).sentence).toBe("r6, r7, r8 and r9 are isolated. Writes continue.");
+    expect(currentStory(page).headline).toBe("r6, r7, r8 and r9 are isolated. Writes continue.");
   });
 
   it("mentions a bulk delete while a script takes backups", async () => {
@@ -141,7 +141,7 @@ describe("“serving stale data”", () => {
     const page = await createHeadlessPage();
     let claims = 0;
     for (let seed = 0; seed < caseCount(80, SETTINGS.length); seed += 1) {
-      const rng = rngStream(seed, Stream.faults, 23);
+      const rng = rngStream(seed, StreamKind.faults, 23);
       await openCluster(page, assertDefined(SETTINGS[seed % SETTINGS.length], "settings"), seed);
       const side: readonly Address[] = [
         r1,
@@ -153,7 +153,7 @@ describe("“serving stale data”", () => {
       const headline = await headlineAt(page, 20);
       if (!headline.includes("serving stale data")) continue;
       claims += 1;
-      const facts = page.store.getState().feed.flatMap(({ at, fact }) => (at > seconds(10) ? fact : []));
+      const facts = page.store.getState().eventFeed.flatMap(({ at, fact }) => (at > seconds(10) ? fact : []));
       expect(parseFirstReplicaId(headline)).toBe(r1);
       expect(
         facts.some((fact) => fact.kind === "answered" && fact.by === r1),

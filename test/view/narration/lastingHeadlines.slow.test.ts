@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
 import { clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import {
@@ -25,12 +25,12 @@ const ROUNDS = 5;
 const WATCHED_SECONDS = 12;
 
 function pick<Choice>(rng: RngState, choices: readonly Choice[]): Choice {
-  return assertDefined(choices[nextBelow(rng, choices.length)], "a choice");
+  return assertDefined(choices[randomIntBelow(rng, choices.length)], "a choice");
 }
 
 /** A fault and its repair. */
 function drawFault(rng: RngState, hosts: number): readonly [Command, Command] {
-  const target = { replicaId: replicaId(1 + nextBelow(rng, hosts)) };
+  const target = { replicaId: replicaId(1 + randomIntBelow(rng, hosts)) };
   const side = [...replicaIds(hosts), ...clientIds(3)].filter(() => nextChance(rng, 0.4));
   const { quality } = DEFAULT_NETWORK;
   return pick<readonly [Command, Command]>(rng, [
@@ -99,7 +99,7 @@ describe("after a long wait", () => {
   const seeds = [...new Set([...Array(caseCount(90, 1)).keys(), 14, 38, 50, 58])];
 
   it.each(seeds)("the headline agrees with the clients and does not flicker, seed %i", (seed) => {
-    const rng = rngStream(seed, Stream.faults, 22);
+    const rng = rngStream(seed, StreamKind.faults, 22);
     const mode = assertDefined(MODES[seed % MODES.length], "a mode");
     const shards = seed % 3 === 2 ? { ...DEFAULT_SHARDS, count: 2 } : undefined;
     const cluster = { ...DEFAULT_CLUSTER, mode, readPolicy: pick(rng, POLICIES) };
@@ -119,7 +119,7 @@ describe("after a long wait", () => {
       narrated.storyAfter(seconds(15));
       const from = narrated.run.at;
       const stories = Array.from({ length: 4 * WATCHED_SECONDS }, () => narrated.storyAfter(millis(250)));
-      const headlines = stories.map(({ sentence }) => sentence).filter((one, at, all) => one !== all[at - 1]);
+      const headlines = stories.map(({ headline }) => headline).filter((one, at, all) => one !== all[at - 1]);
       const events = narrated.eventsSince(from);
       const context = JSON.stringify({ headlines, mode, policy: cluster.readPolicy, given });
       expect(stories.flatMap(findStyleProblems), context).toEqual([]);

@@ -37,13 +37,13 @@ function story(frame: Frame) {
 
 /** A story's texts in display order. */
 function storyLines(frame: Frame): readonly string[] {
-  const { sentence, reason, secondaryButton, question, step, note, alternativeButton } = story(frame);
+  const { headline, reason, secondaryButton, question, button, note, alternativeButton } = story(frame);
   return [
-    sentence,
+    headline,
     reason,
     secondaryButton?.label,
     question,
-    step && `[${step.label}]`,
+    button && `[${button.label}]`,
     note,
     alternativeButton?.label,
   ].filter((words) => words !== undefined);
@@ -660,7 +660,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
   ],
   [
     "the run failed",
-    aFrame({ failure: { replicaId: r2, at: ZERO, seed: 7, message: "boom", trace: [] } }),
+    aFrame({ runError: { replicaId: r2, at: ZERO, seed: 7, message: "boom", trace: [] } }),
     [
       "The run has stopped: r2 failed.",
       "This is an internal error, not something you did. The run is frozen where it stopped.",
@@ -713,7 +713,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
 
 describe("the story", () => {
   it("says before the first frame that the replicas are starting", () => {
-    expect(selectStory(createViewStore().getState()).sentence).toBe("The replicas are starting.");
+    expect(selectStory(createViewStore().getState()).headline).toBe("The replicas are starting.");
   });
 
   it("says of a long run only that it is being computed", () => {
@@ -798,7 +798,7 @@ describe("the story", () => {
       "[Switch to leaderless]",
     ]);
     const mended = { ...done({ kind: "heal" }), sequence: asked.sequence + 2 };
-    expect(story(aFrame({ events: [asked, sentOn, mended] })).sentence).toBe(
+    expect(story(aFrame({ events: [asked, sentOn, mended] })).headline).toBe(
       "The partition has healed. Nothing was lost.",
     );
   });
@@ -811,28 +811,28 @@ describe("the story", () => {
     const gone = [1, 2].map((at) => ({ ...lost(at, 43 + at, seconds(6)), sequence: 2 + at }));
     const verdicts = [aLoss(2, [r1])];
     const afterLoss = aFrame({ counters, verdicts, events: [parted, whole, ...gone] });
-    expect(story(afterLoss).trace).toEqual({ healedGroups: sides, lostWrites: { from: r1, count: 2 } });
+    expect(story(afterLoss).stageMarks).toEqual({ healedGroups: sides, lostWrites: { from: r1, count: 2 } });
     // A partition that lost nothing leaves no trace once it heals.
-    expect(story(aFrame({ events: [parted, whole] })).trace).toBeUndefined();
+    expect(story(aFrame({ events: [parted, whole] })).stageMarks).toBeUndefined();
   });
 
   it("offers to show the first loss and to explain the last", () => {
     const verdict = aLoss(1, [r1]);
     const counters = { ...calmCounters, acknowledgedWritesLost: 1 };
-    const { secondaryButton, step } = story(aFrame({ counters, verdicts: [verdict], events: [lost(1, 44)] }));
+    const { secondaryButton, button } = story(aFrame({ counters, verdicts: [verdict], events: [lost(1, 44)] }));
     expect(secondaryButton).toEqual({
       label: "Show me",
-      action: { kind: "showBreak", verdict: "AcknowledgedWritesKept" },
+      action: { kind: "showViolation", verdict: "AcknowledgedWritesKept" },
     });
-    expect(step?.action).toMatchObject({ kind: "why", question: { kind: "fact", at: seconds(6) } });
+    expect(button?.action).toMatchObject({ kind: "why", question: { kind: "fact", at: seconds(6) } });
   });
 });
 
 describe("the verb of a sentence", () => {
   it("is singular when one of two replicas is down", () => {
     const replicas = [aReplica(r1, { alive: false }), aReplica(r2)];
-    const { sentence } = story(aFrame({ replicas, config: aConfig(2) }));
-    expect(sentence).toBe("Writes have stopped: one of two replicas is down.");
+    const { headline } = story(aFrame({ replicas, config: aConfig(2) }));
+    expect(headline).toBe("Writes have stopped: one of two replicas is down.");
   });
 
   it("is singular for a leaderless write quorum of one", () => {

@@ -43,8 +43,8 @@ function collectStories(mode: ReplicationMode, commands: readonly Command[]): Re
     run.runUntil(at);
     const frame = captureRunFrame(run);
     apply({ ...frame, frame, branchPoint: undefined });
-    const { sentence, reason, question, step, note } = selectStory(store.getState());
-    told.add([sentence, reason, question, step?.label, note].join(" | "));
+    const { headline, reason, question, button, note } = selectStory(store.getState());
+    told.add([headline, reason, question, button?.label, note].join(" | "));
   }
   return told;
 }

@@ -40,8 +40,8 @@ describe("applying frames", () => {
       aFrame({ events: [acknowledged(1, ms)], lanes: [sample(ms)], writes: [write(ms)], eventsOmitted: 1 }),
     );
     const state = fold(...frames);
-    expect(state.feed).toHaveLength(3);
-    expect(state.feedOmitted).toBe(3);
+    expect(state.eventFeed).toHaveLength(3);
+    expect(state.droppedEventCount).toBe(3);
     expect(state.lanes.samples.map(({ at }) => at)).toEqual([millis(5_010), millis(5_020), millis(5_030)]);
     expect(state.lanes.writes).toHaveLength(3);
   });
@@ -54,7 +54,7 @@ describe("applying frames", () => {
     expect(after.config).toBe(before.config);
     expect(after.counters).toBe(before.counters);
     expect(after.receipts).toBe(before.receipts);
-    expect(after.feed).toBe(before.feed);
+    expect(after.eventFeed).toBe(before.eventFeed);
   });
 
   it("changes only the replica that changed", () => {
@@ -73,7 +73,7 @@ describe("applying frames", () => {
     const strandedWith = (writesPerSecond: number) => {
       const config = { ...healthyTrio.config, workload: { ...healthyTrio.config.workload, writesPerSecond } };
       const replicas = healthyTrio.replicas.map((one) => ({ ...one, alive: one.replicaId !== r1 }));
-      return aFold().fold({ ...healthyTrio, config, replicas }).clients[0]?.strandedAt;
+      return aFold().fold({ ...healthyTrio, config, replicas }).clients[0]?.strandedOn;
     };
     expect([strandedWith(10), strandedWith(0)]).toEqual([r1, undefined]);
   });
@@ -82,9 +82,9 @@ describe("applying frames", () => {
     const { fold } = aFold();
     const events = Array.from({ length: MAX_RECENT_EVENTS + 20 }, (_, at) => acknowledged(1, at));
     const state = fold(aFrame({ events }));
-    expect(state.feed).toHaveLength(MAX_RECENT_EVENTS);
-    expect(state.feed.at(-1)).toBe(events.at(-1));
-    expect(state.feedOmitted).toBe(20);
+    expect(state.eventFeed).toHaveLength(MAX_RECENT_EVENTS);
+    expect(state.eventFeed.at(-1)).toBe(events.at(-1));
+    expect(state.droppedEventCount).toBe(20);
   });
 
   it("increments lanesVersion only when the lanes change", () => {
@@ -104,7 +104,7 @@ describe("applying frames", () => {
     store.getState().select({ kind: "replica", replicaId: r1 });
     const state = fold(aFrame({ events: [acknowledged(1, 1)] }), aFrame({ runId: 2, virtualNow: seconds(5) }));
     expect(state.runId).toBe(2);
-    expect(state.feed).toEqual([]);
+    expect(state.eventFeed).toEqual([]);
     expect(state.lanes.marks).toEqual([]);
     expect(state.selection).toBeUndefined();
   });
@@ -140,7 +140,7 @@ describe("applying frames", () => {
     fold(aFrame({ virtualNow: seconds(9), events, leaderships: [led], extent }));
     const back = { ...extent, lastSequence: events[0]?.sequence ?? 0 };
     const state = fold(aFrame({ virtualNow: seconds(7), leaderships: [], extent: back }));
-    expect(state.feed).toEqual(events);
+    expect(state.eventFeed).toEqual(events);
     expect(state.extent).toEqual(back);
     expect(state.lanes.leaderships).toEqual([led]);
   });
@@ -162,7 +162,7 @@ describe("applying frames", () => {
         lanes: [sample(7_100)],
       }),
     );
-    expect(state.feed).toEqual([first, crash]);
+    expect(state.eventFeed).toEqual([first, crash]);
     expect(state.lanes.samples.map(({ at }) => at)).toEqual([millis(6_000), millis(7_100)]);
     expect(state.lanes.marks.map(({ kind }) => kind)).toEqual(["crash"]);
   });

@@ -52,7 +52,7 @@ const REPLICATION: SettingGroup<{ replication_factor: number | string }> = {
       otherNames: ["replication"],
       description: "Copies of each row.",
       format: REPLICATION_FORMAT,
-      options: ["cluster.replicas", "cluster.regions"],
+      optionPaths: ["cluster.replicas", "cluster.regions"],
       formula: "the sum of the replication factors",
       caveats: [
         {
@@ -95,14 +95,14 @@ function listQuorums(level: (typeof LEVELS)[number], cluster: ClusterConfig): re
 
 const WRITES: SettingGroup<{ consistency: (typeof LEVELS)[number] }> = {
   label: "Write",
-  form: "main",
+  formSection: "main",
   settings: {
     consistency: {
       otherNames: ["CONSISTENCY", "consistency_level", "consistencyLevel"],
       description: "Replicas that a write waits for.",
       format: oneOfWords(LEVELS),
       default: "ONE",
-      options: ["cluster.writeQuorum", "cluster.leaderless.quorumOf"],
+      optionPaths: ["cluster.writeQuorum", "cluster.leaderless.quorumOf"],
       notSimulated: {
         ANY: "A hint alone would acknowledge a write that no replica has. The closest level is ONE.",
         EACH_QUORUM: "Writes would need a majority in every data centre, and stop when one goes down.",
@@ -144,13 +144,13 @@ const WRITES: SettingGroup<{ consistency: (typeof LEVELS)[number] }> = {
 
 const HINTS: SettingGroup<{ hinted_handoff_enabled: boolean }> = {
   label: "Repair",
-  form: "more",
+  formSection: "more",
   settings: {
     hinted_handoff_enabled: {
       description: "Whether a replica gets missed writes later.",
       format: ON_OR_OFF,
       default: true,
-      options: ["cluster.leaderless.hintedHandoff"],
+      optionPaths: ["cluster.leaderless.hintedHandoff"],
       caveats: [
         {
           text: "Hints can miss writes, so they do not replace repairs.",

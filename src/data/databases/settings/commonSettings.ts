@@ -28,7 +28,7 @@ export function defineReplicaCount(name: string, details: Details, uncountedRepl
           min: 1 - uncountedReplicas,
           simulatedMax: MAX_REPLICAS - uncountedReplicas,
         }),
-        options: ["cluster.replicas"],
+        optionPaths: ["cluster.replicas"],
         ...(uncountedReplicas > 0 && { formula: `${name} + ${uncountedReplicas}` }),
       },
     },
@@ -41,7 +41,7 @@ export function defineShardCount(name: string, details: Details, limit: { readon
   const format = integerWithUnit("count", { min: 1, ...limit, simulatedMax: MAX_SHARDS });
   return {
     label: "Shards",
-    settings: { [name]: { ...details, description: "Number of shards.", format, options: ["shards.count"] } },
+    settings: { [name]: { ...details, description: "Number of shards.", format, optionPaths: ["shards.count"] } },
     read: ({ shards }) => ({ values: { [name]: shards?.count ?? 1 } }),
     write: (values, { shards }) => (shards === undefined && values[name] === 1 ? {} : { "shards.count": values[name] }),
   };
@@ -77,8 +77,8 @@ export function defineSearchTarget(name: string, target: SearchTarget): SettingG
     .join("; ");
   return {
     label: "Read",
-    form: "main",
-    settings: { [name]: { ...details, format: oneOfWords(policyNames), options: ["cluster.readPolicy"], formula } },
+    formSection: "main",
+    settings: { [name]: { ...details, format: oneOfWords(policyNames), optionPaths: ["cluster.readPolicy"], formula } },
     note,
     approximate: (values) =>
       approximated.includes(`${values[name]}`)

@@ -16,14 +16,14 @@ const TUNING_CAVEAT: SettingCaveat = {
 
 const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>> = {
   label: "Elections",
-  form: "main",
+  formSection: "main",
   settings: {
     [HEARTBEAT]: {
       otherNames: ["ETCD_HEARTBEAT_INTERVAL"],
       description: "Milliseconds between the leader’s messages.",
       format: integerWithUnit("milliseconds", { min: 1, max: 10_000 }),
       default: 100,
-      options: ["cluster.heartbeatInterval"],
+      optionPaths: ["cluster.heartbeatInterval"],
       caveats: [TUNING_CAVEAT],
     },
     [TIMEOUT]: {
@@ -31,7 +31,7 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
       description: "Milliseconds of silence before an election.",
       format: integerWithUnit("milliseconds", { min: MIN_HEARTBEATS, max: 50_000 }),
       default: 1_000,
-      options: ["cluster.electionTimeout"],
+      optionPaths: ["cluster.electionTimeout"],
       formula: "1 to 2 times election-timeout, minus heartbeat-interval",
       caveats: [TUNING_CAVEAT],
     },
@@ -64,14 +64,14 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
 
 const PRE_VOTE: SettingGroup<{ "pre-vote": boolean }> = {
   label: "Pre-vote",
-  form: "more",
+  formSection: "more",
   settings: {
     "pre-vote": {
       otherNames: ["ETCD_PRE_VOTE"],
       description: "Whether a member asks before it starts an election.",
       format: ON_OR_OFF,
       default: true,
-      options: ["cluster.rules.preVote"],
+      optionPaths: ["cluster.rules.preVote"],
       caveats: [
         {
           text: "Without pre-vote, a member that returns from a partition can disrupt the cluster.",

@@ -8,20 +8,20 @@ import {
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { checkEnoughReplicas, countLevel, findWriteLevel } from "./commonSettings.ts";
 import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { countOr, integerWithUnit, oneOfWords } from "./settingValues.ts";
+import { countOrKeyword, integerWithUnit, oneOfWords } from "./settingValues.ts";
 
 const MILLISECONDS = integerWithUnit("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.timing.max) });
 
 const WRITES: SettingGroup<{ w: number | "majority" }> = {
   label: "Write",
-  form: "main",
+  formSection: "main",
   settings: {
     w: {
       prefix: "writeConcern.",
       description: "Members that a write waits for, or “majority”.",
-      format: countOr("majority", 1),
+      format: countOrKeyword("majority", 1),
       default: "majority",
-      options: ["cluster.writeQuorum", "cluster.mode"],
+      optionPaths: ["cluster.writeQuorum", "cluster.mode"],
       notSimulated: { 0: "Clients would get no acknowledgement, and would not notice a failed write. Use 1 instead." },
       caveats: [
         {
@@ -49,13 +49,13 @@ const READ_PREFERENCES = ["primary", "primaryPreferred", "secondary", "secondary
 
 const READS: SettingGroup<{ readPreference: (typeof READ_PREFERENCES)[number] }> = {
   label: "Read",
-  form: "main",
+  formSection: "main",
   settings: {
     readPreference: {
       description: "The members that answer searches.",
       format: oneOfWords(READ_PREFERENCES),
       default: "primary",
-      options: ["cluster.readPolicy"],
+      optionPaths: ["cluster.readPolicy"],
       formula: "leader for primary, otherwise any",
       caveats: [
         {
@@ -85,14 +85,14 @@ const DEFAULT_ELECTION_TIMEOUT_MS = 10_000;
 
 const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatIntervalMillis: number }> = {
   label: "Elections",
-  form: "main",
+  formSection: "main",
   settings: {
     electionTimeoutMillis: {
       prefix: "settings.",
       description: "Silence before an election.",
       format: MILLISECONDS,
       default: DEFAULT_ELECTION_TIMEOUT_MS,
-      options: ["cluster.electionTimeout"],
+      optionPaths: ["cluster.electionTimeout"],
       formula: `1 to ${LONGEST_TIMEOUT_FACTOR} times electionTimeoutMillis`,
       caveats: [
         {
@@ -107,7 +107,7 @@ const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatInterval
       description: "Time between heartbeats.",
       format: MILLISECONDS,
       default: 2_000,
-      options: ["cluster.heartbeatInterval"],
+      optionPaths: ["cluster.heartbeatInterval"],
     },
   },
   note: "In the replica set’s configuration. MongoDB reserves heartbeatIntervalMillis for internal use.",
@@ -134,7 +134,7 @@ const CLIENT: SettingGroup<{ serverSelectionTimeoutMS: number }> = {
       description: "Time that a driver waits for a primary.",
       format: MILLISECONDS,
       default: 30_000,
-      options: ["workload.clientTimeout"],
+      optionPaths: ["workload.clientTimeout"],
     },
   },
   note: "The simulated timeout covers the whole request, and not only the wait for a primary.",

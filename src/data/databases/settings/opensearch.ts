@@ -1,7 +1,7 @@
 import { seconds, toMillis } from "../../../base/units.ts";
 import {
   allowsUncleanElection,
-  healingTime,
+  repairDelayOf,
   usesRegionalQuorums,
 } from "../../../model/protocol/config/effectiveConfig.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
@@ -13,7 +13,7 @@ import {
   defineShardCount,
 } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { countOr, integerWithUnit, timeWithUnit } from "./settingValues.ts";
+import { countOrKeyword, integerWithUnit, timeWithUnit } from "./settingValues.ts";
 
 export const ACTIVE_SHARDS_CAVEAT: SettingCaveat = {
   text: "Active replicas are counted before a write starts. They can still fail afterwards, so check _shards in the response.",
@@ -23,14 +23,14 @@ export const ACTIVE_SHARDS_CAVEAT: SettingCaveat = {
 
 const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
   label: "Write",
-  form: "main",
+  formSection: "main",
   settings: {
     wait_for_active_shards: {
       prefix: "index.write.",
       description: "Active copies that a write needs, or “all”.",
-      format: countOr("all", 0),
+      format: countOrKeyword("all", 0),
       default: 1,
-      options: ["cluster.controller.minInSync"],
+      optionPaths: ["cluster.controller.minInSync"],
       caveats: [ACTIVE_SHARDS_CAVEAT],
     },
   },
@@ -59,42 +59,42 @@ const RETRY_COUNT = "follower_check.retry_count";
 const DEFAULT_RETRY_COUNT = 3;
 const MAX_TIMEOUT_MS = 150_000;
 const MAX_RETRY_COUNT = 100;
-const DETECTION_TIME = {
+const DETECTION_FIELDS = {
   prefix: "cluster.fault_detection.",
-  options: ["cluster.controller.failoverAfter"],
+  optionPaths: ["cluster.controller.failoverAfter"],
   formula: "retry_count × (interval + timeout)",
   dependsOn: INTERVAL,
   caveats: [INSTABILITY],
 } as const;
 
 /** Several counts give the same total. This is the default count, or else the smallest that has a valid timeout. */
-function chooseRetryCount(total: number, interval: number): number {
+function chooseRetryCount(totalMs: number, interval: number): number {
   const counts = [DEFAULT_RETRY_COUNT, ...Array.from({ length: MAX_RETRY_COUNT }, (_, index) => index + 1)];
-  const fits = (retryCount: number): boolean =>
-    Number.isInteger(retryCount) && retryCount > interval && retryCount <= interval + MAX_TIMEOUT_MS;
-  return counts.find((count) => fits(total / count)) ?? 1;
+  const fits = (msPerCheck: number): boolean =>
+    Number.isInteger(msPerCheck) && msPerCheck > interval && msPerCheck <= interval + MAX_TIMEOUT_MS;
+  return counts.find((count) => fits(totalMs / count)) ?? 1;
 }
 
 const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | typeof RETRY_COUNT, number>> = {
   label: "Failover",
-  form: "more",
+  formSection: "more",
   settings: {
     [INTERVAL]: {
-      prefix: DETECTION_TIME.prefix,
+      prefix: DETECTION_FIELDS.prefix,
       description: "Time between two checks of a node.",
       format: timeWithUnit({ min: 100, simulatedMax: toMillis(LIMITS.timing.max) }),
       default: 1_000,
-      options: ["cluster.controller.pingInterval"],
+      optionPaths: ["cluster.controller.pingInterval"],
       caveats: [INSTABILITY],
     },
     [TIMEOUT]: {
-      ...DETECTION_TIME,
+      ...DETECTION_FIELDS,
       description: "Time until a check fails.",
       format: timeWithUnit({ min: 1, max: MAX_TIMEOUT_MS }),
       default: 10_000,
     },
     [RETRY_COUNT]: {
-      ...DETECTION_TIME,
+      ...DETECTION_FIELDS,
       description: "Failed checks until a node counts as down.",
       format: integerWithUnit("count", { min: 1, simulatedMax: MAX_RETRY_COUNT }),
       default: DEFAULT_RETRY_COUNT,
@@ -126,14 +126,14 @@ const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | ty
 
 const REFRESH: SettingGroup<{ refresh_interval: number }> = {
   label: "Refresh",
-  form: "main",
+  formSection: "main",
   settings: {
     refresh_interval: {
       prefix: "index.",
       description: "Time until a write is searchable.",
       format: timeWithUnit({ min: 1, simulatedMax: toMillis(LIMITS.refreshInterval.max) }),
       default: 1_000,
-      options: ["cluster.refreshInterval"],
+      optionPaths: ["cluster.refreshInterval"],
       notSimulated: {
         "-1": "Searches would see no new write until you ask for a refresh. Use a long interval instead.",
       },
@@ -146,7 +146,7 @@ const REFRESH: SettingGroup<{ refresh_interval: number }> = {
   write: (values) => ({ "cluster.refreshInterval": durationOfMillis(values.refresh_interval) }),
 };
 
-const HEALING_SETTINGS: SettingGroup<{ delayed_timeout: number }> = {
+const REPAIR_SETTINGS: SettingGroup<{ delayed_timeout: number }> = {
   label: "Healing",
   settings: {
     delayed_timeout: {
@@ -154,11 +154,11 @@ const HEALING_SETTINGS: SettingGroup<{ delayed_timeout: number }> = {
       description: "Time until a lost replica of a shard is rebuilt.",
       format: timeWithUnit({ min: 0, simulatedMax: toMillis(LIMITS.downtime.max) }),
       default: 60_000,
-      options: ["shards.healAfter"],
+      optionPaths: ["shards.healAfter"],
     },
   },
   read: (config) => {
-    const delay = healingTime(config);
+    const delay = repairDelayOf(config);
     return delay === undefined ? undefined : { values: { delayed_timeout: toMillis(delay) } };
   },
   approximate: (_, { shards }) => (shards ? undefined : "Without shards, setting delayed_timeout has no effect."),
@@ -188,7 +188,7 @@ export const OPENSEARCH_SETTINGS: SettingTable = {
     READS,
     FAULT_DETECTION,
     REFRESH,
-    HEALING_SETTINGS,
+    REPAIR_SETTINGS,
   ],
   countShards: () => 1,
   fixed: [
@@ -199,7 +199,7 @@ export const OPENSEARCH_SETTINGS: SettingTable = {
     { name: "no_cluster_manager_block", prefix: "cluster.", value: "metadata_write" },
     {
       name: "leader_check.timeout",
-      prefix: DETECTION_TIME.prefix,
+      prefix: DETECTION_FIELDS.prefix,
       value: "10s",
       format: timeWithUnit({ min: 1 }),
       appliesIf: ({ cluster }) => cluster.controller?.leaderTimeout === seconds(33),

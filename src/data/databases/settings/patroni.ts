@@ -28,27 +28,27 @@ function secondsFrom(minimum: number, simulatedMax = LIMITS.controllerTimeout.ma
 
 const TIMINGS: SettingGroup<typeof MINIMUM> = {
   label: "Failover",
-  form: "main",
+  formSection: "main",
   settings: {
     ttl: {
       description: "Seconds until a silent leader is replaced.",
       format: secondsFrom(MINIMUM.ttl),
       default: 30,
-      options: ["cluster.controller.failoverAfter"],
+      optionPaths: ["cluster.controller.failoverAfter"],
       caveats: [EDIT_CONFIG],
     },
     loop_wait: {
       description: "Seconds between Patroni’s checks.",
       format: secondsFrom(MINIMUM.loop_wait, LIMITS.timing.max),
       default: 10,
-      options: ["cluster.controller.pingInterval"],
+      optionPaths: ["cluster.controller.pingInterval"],
       caveats: [EDIT_CONFIG],
     },
     retry_timeout: {
       description: "Seconds that the leader retries etcd.",
       format: secondsFrom(MINIMUM.retry_timeout),
       default: 10,
-      options: ["cluster.controller.lease"],
+      optionPaths: ["cluster.controller.lease"],
       formula: "loop_wait + retry_timeout",
       dependsOn: "loop_wait",
       caveats: [EDIT_CONFIG],
@@ -91,13 +91,13 @@ const WRITES: SettingGroup<{
   synchronous_mode_strict: boolean;
 }> = {
   label: "Write",
-  form: "main",
+  formSection: "main",
   settings: {
     synchronous_mode: {
       description: "Whether writes wait for a standby.",
       format: ON_OR_OFF,
       default: false,
-      options: ["cluster.mode"],
+      optionPaths: ["cluster.mode"],
       formula: "quorum if true, otherwise async",
       notSimulated: {
         quorum: "Any standby could then confirm a write, so one silent standby need not stop writes. Use true instead.",
@@ -108,7 +108,7 @@ const WRITES: SettingGroup<{
       description: "Standbys that a write waits for.",
       format: integerWithUnit("count", { min: 1 }),
       default: 1,
-      options: ["cluster.writeQuorum"],
+      optionPaths: ["cluster.writeQuorum"],
       formula: "synchronous_node_count + 1",
       caveats: [EDIT_CONFIG],
     },
@@ -116,7 +116,7 @@ const WRITES: SettingGroup<{
       description: "Whether writes stop without any standby.",
       format: ON_OR_OFF,
       default: false,
-      options: ["cluster.controller.minInSync"],
+      optionPaths: ["cluster.controller.minInSync"],
       formula: "2 if true, otherwise 1",
       caveats: [
         {
@@ -169,13 +169,13 @@ const ROW_BYTES = DEFAULT_LAG_BYTES / DEFAULT_LAG_ROWS;
 
 const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
   label: "Lag limit",
-  form: "more",
+  formSection: "more",
   settings: {
     maximum_lag_on_failover: {
       description: "Bytes of log that a new leader may lack.",
       format: integerWithUnit("bytes", { min: 0, simulatedMax: Math.round(LIMITS.maxFailoverLag.max * ROW_BYTES) }),
       default: DEFAULT_LAG_BYTES,
-      options: ["cluster.controller.maxFailoverLag"],
+      optionPaths: ["cluster.controller.maxFailoverLag"],
       formula: "maximum_lag_on_failover ÷ the size of a write",
       caveats: [
         {
@@ -198,13 +198,13 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
 
 const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
   label: "Failsafe",
-  form: "more",
+  formSection: "more",
   settings: {
     failsafe_mode: {
       description: "Whether a leader that reaches all members carries on without etcd.",
       format: ON_OR_OFF,
       default: false,
-      options: ["cluster.controller.failsafe"],
+      optionPaths: ["cluster.controller.failsafe"],
       caveats: [
         {
           text: "Update Patroni on every member before you turn on failsafe_mode.",

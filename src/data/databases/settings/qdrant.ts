@@ -11,13 +11,13 @@ export const PARTIAL_WRITES: SettingCaveat = {
 
 const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
   label: "Write",
-  form: "main",
+  formSection: "main",
   settings: {
     write_consistency_factor: {
       description: "Replicas on which a write must succeed.",
       format: integerWithUnit("count", { min: 1 }),
       default: 1,
-      options: ["cluster.controller.minInSync"],
+      optionPaths: ["cluster.controller.minInSync"],
       caveats: [PARTIAL_WRITES],
     },
   },
@@ -43,7 +43,7 @@ const ORDERING_SETTINGS: SettingGroup<{ ordering: string }> = {
       description: "Whether writes go through one replica.",
       format: oneOfWords(["weak", "medium"]),
       default: "weak",
-      options: [],
+      optionPaths: [],
       notSimulated: {
         strong: "Writes would stop for as long as the leader is down.",
       },

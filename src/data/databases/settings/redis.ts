@@ -17,13 +17,13 @@ function findPingMillis(downAfter: number): number {
 
 const FAILOVER: SettingGroup<{ [DOWN_AFTER]: number }> = {
   label: "Failover",
-  form: "main",
+  formSection: "main",
   settings: {
     [DOWN_AFTER]: {
       description: "Time until a silent master counts as down.",
       format: integerWithUnit("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.controllerTimeout.max) }),
       default: 30_000,
-      options: ["cluster.controller.failoverAfter"],
+      optionPaths: ["cluster.controller.failoverAfter"],
       caveats: [
         {
           text: "Make the change on every Sentinel, because they do not pass it on to each other.",
@@ -62,20 +62,20 @@ const LIMITED_PROTECTION: SettingCaveat = {
 
 const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, number>> = {
   label: "Isolation",
-  form: "more",
+  formSection: "more",
   settings: {
     [MIN_REPLICAS]: {
       description: "Replicas without which the master refuses writes.",
       format: integerWithUnit("count", { min: 0 }),
       default: 0,
-      options: ["cluster.controller.minFollowers"],
+      optionPaths: ["cluster.controller.minFollowers"],
       caveats: [LIMITED_PROTECTION],
     },
     [MAX_LAG]: {
       description: "Seconds until a silent replica no longer counts.",
       format: integerWithUnit("seconds", { min: 1, simulatedMax: toSeconds(LIMITS.controllerTimeout.max) }),
       default: DEFAULT_MAX_LAG_SECONDS,
-      options: ["cluster.controller.followerTimeout"],
+      optionPaths: ["cluster.controller.followerTimeout"],
       caveats: [LIMITED_PROTECTION],
     },
   },
@@ -102,13 +102,13 @@ const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, numbe
 
 const PERSISTENCE: SettingGroup<{ appendonly: boolean }> = {
   label: "Persistence",
-  form: "more",
+  formSection: "more",
   settings: {
     appendonly: {
       description: "Whether a restarted server still has its writes.",
       format: YES_OR_NO,
       default: false,
-      options: ["cluster.rules.persistLog"],
+      optionPaths: ["cluster.rules.persistLog"],
       caveats: [
         {
           text: "Turn appendonly on with CONFIG SET first. If you just edit redis.conf and restart, you can lose the existing data.",
@@ -138,14 +138,14 @@ function parseClient(text: string): ParsedValue<"sticky" | "following"> {
 
 const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
   label: "Client",
-  form: "main",
+  formSection: "main",
   settings: {
     client: {
       description: "Sticky clients stay with a silent master. Following clients move to the new one.",
       otherNames: ["failoverDetector"],
       format: { ...CLIENT_WORDS, parse: parseClient },
       default: "sticky",
-      options: ["cluster.controller.client"],
+      optionPaths: ["cluster.controller.client"],
       caveats: [
         {
           text: "To follow a failover with ioredis, set failoverDetector. The client must be able to subscribe to the Sentinels’ messages.",

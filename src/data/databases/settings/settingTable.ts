@@ -38,7 +38,7 @@ export interface Setting<Value extends SettingValue = SettingValue> {
   /** The database's default, from which a preset may differ. Absent if it has no fixed default. */
   readonly default?: Value;
   /** The ordinary spelling of this setting. A scenario must not have both. */
-  readonly options: readonly OptionPath[];
+  readonly optionPaths: readonly OptionPath[];
   /** The value of the first option, if that is not simply the setting's value. */
   readonly formula?: string;
   /** A setting with an option of its own that the formula also uses. */
@@ -59,7 +59,7 @@ export interface SettingGroup<Values extends SettingValues = SettingValues> {
   /** The name of its row in an export. */
   readonly label: string;
   /** Where the form shows the settings. Absent if the form's general fields cover them. */
-  readonly form?: "main" | "more";
+  readonly formSection?: "main" | "more";
   /** True if the usual values depend on the size, so that the form reads them from the resized cluster. */
   readonly followsSize?: boolean;
   readonly settings: { readonly [Name in keyof Values]: Setting<Values[Name]> };
@@ -228,7 +228,7 @@ export function listMappedOptions(group: SettingGroup, config: MappedConfig): re
   const groupReading = group.read(config);
   if (groupReading === undefined || "none" in groupReading) return [];
   const derivedNames = groupReading.mismatch === undefined ? Object.keys(group.write(groupReading.values, config)) : [];
-  return [...listRows(group).flatMap(({ options }) => options), ...derivedNames];
+  return [...listRows(group).flatMap(({ optionPaths }) => optionPaths), ...derivedNames];
 }
 
 export function durationOfMillis(milliseconds: number): string {

@@ -100,7 +100,7 @@ export function oneOfWords<const Word extends string>(allowedWords: readonly Wor
 }
 
 /** A number of replicas, or a lower-case word such as "majority". */
-export function countOr<const Word extends string>(word: Word, min: number): ValueFormat<number | Word> {
+export function countOrKeyword<const Word extends string>(word: Word, min: number): ValueFormat<number | Word> {
   const count = integerWithUnit("count", { min });
   const accepts = `${word} or ${count.accepts}`;
   return {

@@ -17,14 +17,14 @@ export const SHRINKING_QUORUMS: SettingCaveat = {
 
 const WRITES: SettingGroup<{ consistency_level: (typeof LEVELS)[number] }> = {
   label: "Write",
-  form: "main",
+  formSection: "main",
   settings: {
     consistency_level: {
       otherNames: ["consistencyLevel", "consistency"],
       description: "How many of the live replicas a write waits for.",
       format: oneOfWords(LEVELS),
       default: "QUORUM",
-      options: ["cluster.writeQuorum"],
+      optionPaths: ["cluster.writeQuorum"],
       caveats: [
         SHRINKING_QUORUMS,
         {
@@ -50,7 +50,7 @@ const WRITES: SettingGroup<{ consistency_level: (typeof LEVELS)[number] }> = {
 
 const VOTERS: SettingGroup<{ RAFT_BOOTSTRAP_EXPECT: number }> = {
   label: "Voters",
-  form: "more",
+  formSection: "more",
   followsSize: true,
   settings: {
     RAFT_BOOTSTRAP_EXPECT: {
@@ -58,7 +58,7 @@ const VOTERS: SettingGroup<{ RAFT_BOOTSTRAP_EXPECT: number }> = {
       description: "Nodes that vote for the Raft leader, which every write needs.",
       format: integerWithUnit("count", { min: 1 }),
       default: 1,
-      options: ["cluster.metadata.voters"],
+      optionPaths: ["cluster.metadata.voters"],
       caveats: [
         {
           text: "Also list every voter in RAFT_JOIN, or Weaviate does not start. The Helm chart does that for you.",
@@ -83,7 +83,7 @@ const VOTERS: SettingGroup<{ RAFT_BOOTSTRAP_EXPECT: number }> = {
 
 const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
   label: "Repair",
-  form: "main",
+  formSection: "main",
   settings: {
     asyncEnabled: {
       prefix: "replicationConfig.",
@@ -91,7 +91,7 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
         "Whether replicas repair each other. Before version 1.38, choose false unless you have turned it on.",
       format: ON_OR_OFF,
       choiceNotes: { false: "before 1.38", true: "from 1.38" },
-      options: ["cluster.leaderless.antiEntropy"],
+      optionPaths: ["cluster.leaderless.antiEntropy"],
       caveats: [
         {
           text: "Before version 1.38, update replicationConfig.asyncEnabled on each existing collection.",

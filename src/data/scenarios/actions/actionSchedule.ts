@@ -9,9 +9,9 @@ import type { Decoded } from "../parsing/codecs.ts";
 import { expandZones, listZoneCandidates, type ZoneCandidates } from "../shards/zoneActions.ts";
 import { problemAt, type ScenarioProblem } from "../validation/scenarioProblem.ts";
 import {
-  type ActionFile,
   actionTimingCodec,
   type DecodedAction,
+  type EncodedAction,
   type FaultAction,
   actionCodec as form,
 } from "./actionSchema.ts";
@@ -21,10 +21,10 @@ import { isReversibleSetting, type TemporaryMark } from "./temporarySettings.ts"
 export interface Occurrence {
   readonly at: Micros;
   readonly action: DecodedAction;
-  readonly file: ActionFile;
+  readonly encoded: EncodedAction;
   readonly position: number;
   /** The id of the fault that starts or ends here. */
-  readonly numbers: FaultIds;
+  readonly faultIds: FaultIds;
   /** Only for a setting with `for`. */
   readonly temporary?: TemporaryMark;
   readonly ifInZone: readonly ZoneCondition[];
@@ -62,7 +62,7 @@ function countOf(timing: Occasion, endTime: Micros): number {
 
 /** Reports the action at which the run exceeds `MAX_ACTIONS`. */
 export function checkActionLimit(
-  actions: readonly ActionFile[],
+  actions: readonly EncodedAction[],
   endTime: Micros,
   zones: ZoneCandidates,
 ): ScenarioProblem | undefined {
@@ -78,7 +78,7 @@ export function checkActionLimit(
 }
 
 /** An unlabelled action uses its index as its label, or an unused number if that label is taken. */
-function defaultLabels(actions: readonly ActionFile[]): (position: number) => number {
+function defaultLabels(actions: readonly EncodedAction[]): (position: number) => number {
   const usedLabels = new Set(actions.map((action) => ("label" in action ? action.label : undefined)));
   let nextFreeLabel = actions.length;
   while (usedLabels.has(nextFreeLabel)) nextFreeLabel += 1;
@@ -96,7 +96,7 @@ function createRepair(action: DecodedAction): FaultAction | undefined {
 }
 
 /** The action at the end of `file`'s time. A setting repeats itself, and `TemporarySettings` finds the value to restore. */
-function findEndAction(file: ActionFile) {
+function findEndAction(file: EncodedAction) {
   if (file.for === undefined) return undefined;
   if (isReversibleSetting(file)) return { action: form.read(file), isFault: false };
   const repair = createRepair(form.read(file));
@@ -105,7 +105,7 @@ function findEndAction(file: ActionFile) {
 
 /** The machines that can be in each zone, given the machines that `actions` add and remove. */
 export function findZoneCandidates(
-  actions: readonly ActionFile[],
+  actions: readonly EncodedAction[],
   end: RunEnd,
   { shards, cluster }: RunConfig,
 ): ZoneCandidates {
@@ -124,7 +124,7 @@ export function findZoneCandidates(
 
 /** All that happens before the end of the run, ordered by time and then by position in the file. */
 export function expandActionSchedule(
-  actions: readonly ActionFile[],
+  actions: readonly EncodedAction[],
   end: RunEnd,
   zones: ZoneCandidates,
 ): readonly Occurrence[] {
@@ -139,7 +139,7 @@ export function expandActionSchedule(
   for (const { position, file, conditions, since } of expandedActions) {
     const timing = actionTimingCodec.read(file);
     const { every, times = Number.POSITIVE_INFINITY, for: duration = ZERO, starts, ends } = timing;
-    const sharedFields = { file, position, label: labelOf(position), ifInZone: timing.ifInZone ?? conditions };
+    const sharedFields = { encoded: file, position, label: labelOf(position), ifInZone: timing.ifInZone ?? conditions };
     const action = form.read(file);
     const ending = findEndAction(file);
     const faultNumbers = { ...(starts === undefined ? {} : { starts }), ...(ends === undefined ? {} : { ends }) };
@@ -154,12 +154,12 @@ export function expandActionSchedule(
           ...temporaryMark(false),
           at,
           action,
-          numbers: ending?.isFault === true ? { starts: lastFaultNumber } : faultNumbers,
+          faultIds: ending?.isFault === true ? { starts: lastFaultNumber } : faultNumbers,
         });
       const endAt = addTime(at, duration);
       if (at >= since && ending !== undefined && (continuesPastEnd || isBefore(endAt))) {
-        const numbers = ending.isFault ? { ends: lastFaultNumber } : {};
-        occurrences.push({ ...sharedFields, ...temporaryMark(true), at: endAt, action: ending.action, numbers });
+        const faultIds = ending.isFault ? { ends: lastFaultNumber } : {};
+        occurrences.push({ ...sharedFields, ...temporaryMark(true), at: endAt, action: ending.action, faultIds });
       }
       if (every === undefined) break;
       at = addTime(at, every);

@@ -32,7 +32,7 @@ import {
   SETTING_OPTION_NAMES,
 } from "../parsing/modelNames.ts";
 import {
-  flag,
+  booleanSchema,
   integerInLimit,
   integerWithin,
   listSchema,
@@ -79,7 +79,7 @@ const timingFields = {
    * Marks a command as scripted rather than issued by the user. Only links and autosaves need it, because every action
    * in an opened scenario file counts as scripted.
    */
-  script: z.optional(flag),
+  script: z.optional(booleanSchema),
   /**
    * Ids that pair a fault with the action that ends it. Only app-written files need them: an action with `for` ends by
    * itself.
@@ -106,7 +106,7 @@ function verb<Name extends string, Keys extends CodecShape, ExtraKeys extends Co
 ) {
   const word = { do: renamedField("kind", z.literal(name)) };
   const { read, write } = objectCodec({ ...word, ...keys });
-  return { check: objectCodec({ ...timingFields, ...word, ...extraKeys, ...keys }).check, read, write };
+  return { schema: objectCodec({ ...timingFields, ...word, ...extraKeys, ...keys }).schema, read, write };
 }
 
 const plainAction = <Name extends string, Keys extends CodecShape>(name: Name, keys: Keys) => verb(name, keys, {});
@@ -114,7 +114,7 @@ const plainAction = <Name extends string, Keys extends CodecShape>(name: Name, k
 /** One end of a link. A zone is expanded into its machines before the action is read. */
 const endpoint = defineCodec(nonEmptyString, parseMemberName, nameOf);
 
-const replicaName = defineCodec(member.check, parseReplicaName, nameOf);
+const replicaName = defineCodec(member.schema, parseReplicaName, nameOf);
 
 /**
  * An action on one replica. "leader" and "random" are resolved when the action runs, and a later action can target the
@@ -132,7 +132,7 @@ const replicaAction = <Name extends string, Keys extends CodecShape>(name: Name,
     ...keys,
   });
 
-const leftOut = z.union([flag, listSchema(oneOf(SETTING_OPTION_NAMES), 1)], {
+const leftOut = z.union([booleanSchema, listSchema(oneOf(SETTING_OPTION_NAMES), 1)], {
   error: "must be true, false or a list of option names",
 });
 /**
@@ -148,8 +148,8 @@ function aliasedSettingAction<Name extends AliasedName, Keys extends CodecShape>
   const [current, legacy] = [settingAction(name, keys), settingAction(oldName, keys)];
   const read: typeof legacy.read = (file) => legacy.read({ ...file, do: oldName });
   return [
-    { check: current.check, read, write: legacy.write },
-    { ...legacy, check: legacy.check.check(deprecatedSpellingOf(name)) },
+    { schema: current.schema, read, write: legacy.write },
+    { ...legacy, schema: legacy.schema.check(deprecatedSpellingOf(name)) },
   ] as const;
 }
 
@@ -162,19 +162,19 @@ function hedgeActions() {
   const rename = z.overwrite<{ do: string; hedgeAfter?: string | undefined }>((action) =>
     action.hedgeAfter === undefined ? action : { ...action, do: "setHedgeAfter" },
   );
-  const check = legacy.check.check(rename, z.meta({ required: ["do", "askAgainAfter"] }));
-  return [current, { ...legacy, check: check as typeof check & z.ZodMiniType<{ askAgainAfter: string }> }] as const;
+  const check = legacy.schema.check(rename, z.meta({ required: ["do", "askAgainAfter"] }));
+  return [current, { ...legacy, schema: check as typeof check & z.ZodMiniType<{ askAgainAfter: string }> }] as const;
 }
 
 /** A crash command has this field only when it is false. The app always writes it to files. */
 const silent = defineCodec(
-  z.optional(flag),
+  z.optional(booleanSchema),
   (file) => (file === false ? file : undefined),
   (model) => model ?? true,
 );
 /** A flag that is omitted from the command unless it is true. */
 const ifTrue = defineCodec(
-  z.optional(flag),
+  z.optional(booleanSchema),
   (file) => (file === true ? file : undefined),
   (model) => model,
 );
@@ -202,7 +202,7 @@ export const actionCodec = unionCodec(
       offset: withDefault(offsetCodec, ZERO),
       drift: withDefault(numberInLimit(LIMITS.clockDrift), 0),
     }),
-    replicaAction("disk", { syncTime: withDefault(durationCodec, ZERO), lies: withDefault(flag, false) }),
+    replicaAction("disk", { syncTime: withDefault(durationCodec, ZERO), lies: withDefault(booleanSchema, false) }),
     /** Adds `extra` latency to every message to or from the replica and its clients. Omit it to reset the distance. */
     replicaAction("distance", { extra: withDefault(durationCodec, ZERO) }),
     replicaAction("corrupt", {}),
@@ -227,10 +227,10 @@ export const actionCodec = unionCodec(
     plainAction("restartAll", {
       lasts: optionalField(durationCodec),
       /** True: the next one waits until the last one has caught up. */
-      caughtUp: withDefault(flag, true),
-      leaderLast: withDefault(flag, true),
+      caughtUp: withDefault(booleanSchema, true),
+      leaderLast: withDefault(booleanSchema, true),
       /** True: the leader hands over half a second before it stops. */
-      handOver: withDefault(flag, true),
+      handOver: withDefault(booleanSchema, true),
       /** Restarts all machines of a zone together. */
       byZone: ifTrue,
     }),
@@ -241,7 +241,7 @@ export const actionCodec = unionCodec(
     /**
      * Replicas in no group form one more. Clients in no group stay with their replica, or if `alone` join that group.
      */
-    plainAction("partition", { groups: listSchema(group, 1), alone: z.optional(flag) }),
+    plainAction("partition", { groups: listSchema(group, 1), alone: z.optional(booleanSchema) }),
     plainAction("heal", {}),
     plainAction("crashController", controllerTarget),
     plainAction("restartController", controllerTarget),
@@ -250,9 +250,9 @@ export const actionCodec = unionCodec(
     settingAction("link", {
       from: endpoint,
       to: endpoint,
-      both: z.optional(flag),
+      both: z.optional(booleanSchema),
       /** Resets the link to the quality of the whole network. */
-      reset: z.optional(flag),
+      reset: z.optional(booleanSchema),
       ...qualityShape,
     }),
     plainAction("message", {
@@ -265,7 +265,7 @@ export const actionCodec = unionCodec(
       by: optionalField(durationCodec),
     }),
     settingAction("setMode", { mode }),
-    settingAction("setRule", { rule: oneOf(RULE_NAMES), on: flag }),
+    settingAction("setRule", { rule: oneOf(RULE_NAMES), on: booleanSchema }),
     settingAction("setMembership", membershipShape),
     settingAction("setQuorum", {
       writeQuorum: z.optional(integerWithin(1, 50)),
@@ -275,7 +275,7 @@ export const actionCodec = unionCodec(
     settingAction("setTimings", { electionTimeout: durationRangeCodec, heartbeatInterval: durationCodec }),
     settingAction("setNetwork", qualityShape),
     settingAction("setRates", { writesPerSecond: rate, readsPerSecond: rate, searchesPerSecond: rate }),
-    settingAction("setDegrade", { on: renamedField("synchronousDegrades", flag) }),
+    settingAction("setDegrade", { on: renamedField("synchronousDegrades", booleanSchema) }),
     settingAction("setCosts", { processingCost: durationCodec, fsyncTime: renamedField("diskSync", durationCodec) }),
     settingAction("setSearchIndex", indexShape),
     /** How many shards a search queries when items are sharded by similarity. Defaults to all. */
@@ -301,11 +301,11 @@ export const actionCodec = unionCodec(
       lasts: optionalField(durationCodec),
       factor: z.optional(numberInLimit(LIMITS.slowFactor)),
       /** For the fault "crash": true if the machine is silent afterwards, false if it refuses requests. */
-      silent: z.optional(flag),
+      silent: z.optional(booleanSchema),
       /** For the fault "pause": the time after which the replica continues by itself. */
       pauseLasts: optionalField(durationCodec),
       /** With shards and zones: each fault hits a whole zone. */
-      byZone: z.optional(flag),
+      byZone: z.optional(booleanSchema),
     }),
     /** Adds a machine with the next unused number. */
     plainAction("addMachine", {}),
@@ -339,7 +339,7 @@ export const actionCodec = unionCodec(
     }),
     plainAction("restoreBackup", {
       to: optionalField(durationCodec),
-      replayLog: withDefault(flag, false),
+      replayLog: withDefault(booleanSchema, false),
       only: optionalField(replica),
     }),
     plainAction("read", { client: optionalField(client), to: optionalField(replicaName), id: nonEmptyString }),
@@ -356,9 +356,9 @@ export const actionCodec = unionCodec(
 );
 
 /** One action as a scenario file has it. */
-export type ActionFile = z.output<typeof actionCodec.check>;
+export type EncodedAction = z.output<typeof actionCodec.schema>;
 /** An action with this verb, as a scenario file has it. */
-export type FileActionOf<Name extends ActionFile["do"]> = Extract<ActionFile, { do: Name }>;
+export type FileActionOf<Name extends EncodedAction["do"]> = Extract<EncodedAction, { do: Name }>;
 /** One action in the form for a run, with fields like a command's. */
 export type DecodedAction = Decoded<typeof actionCodec>;
 /** An action of this kind, in the form for a run. */
@@ -367,9 +367,9 @@ export type DecodedActionOf<Kind extends DecodedAction["kind"]> = Extract<Decode
 /** The action of a fault. This line fails to compile until `actionCodec` has an action for every fault. */
 export type FaultAction = DecodedActionOf<FaultKind>;
 
-const actions = z.array(actionCodec.check);
+const actions = z.array(actionCodec.schema);
 
 /** Parses the actions of a lesson button, which the lesson stores as untyped JSON. */
-export function parseActions(file: readonly unknown[]): ActionFile[] {
+export function parseActions(file: readonly unknown[]): EncodedAction[] {
   return actions.parse(file);
 }

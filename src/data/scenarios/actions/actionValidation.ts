@@ -22,7 +22,7 @@ import {
   type Topology,
 } from "../validation/topology.ts";
 import { explainUnsupportedVerb } from "../validation/unsupportedFeatures.ts";
-import type { ActionFile, FileActionOf } from "./actionSchema.ts";
+import type { EncodedAction, FileActionOf } from "./actionSchema.ts";
 import { setMembersProblem } from "./addedReplicas.ts";
 import { isReversibleSetting } from "./temporarySettings.ts";
 
@@ -81,7 +81,7 @@ function clientsProblem(topology: Topology, path: JsonPath, clients: FileActionO
   });
 }
 
-export function timingProblem(path: JsonPath, action: ActionFile): Problem {
+export function timingProblem(path: JsonPath, action: EncodedAction): Problem {
   const { at, every } = action;
   if (at === undefined && every === undefined)
     return problemAt([...path, "at"], 'is missing. Say when the action runs, as in "at": "5s".');
@@ -146,7 +146,7 @@ function targetProblem(topology: Topology, path: JsonPath, action: TargetFields)
 }
 
 /** `leftOut` may list only settings that the action changes. */
-function leftOutProblem(path: JsonPath, action: ActionFile): Problem {
+function leftOutProblem(path: JsonPath, action: EncodedAction): Problem {
   if (!("leftOut" in action) || !Array.isArray(action.leftOut)) return undefined;
   const kind = action.do === "link" ? "setLink" : isRandomFaults(action) ? "setGameDay" : action.do;
   const keys: readonly string[] = partsOf({ kind: kind === "setHedgeAfter" ? ALIASES[kind].oldName : kind }).map(
@@ -158,12 +158,12 @@ function leftOutProblem(path: JsonPath, action: ActionFile): Problem {
   );
 }
 
-function isReplicaAction(action: ActionFile): action is FileActionOf<ReplicaCommand["kind"]> {
+function isReplicaAction(action: EncodedAction): action is FileActionOf<ReplicaCommand["kind"]> {
   const target = findFault(action.do)?.target;
   return target === "machine" || target === "replica";
 }
 
-function verbProblem(topology: Topology, path: JsonPath, action: ActionFile): Problem {
+function verbProblem(topology: Topology, path: JsonPath, action: EncodedAction): Problem {
   if (isReplicaAction(action)) return targetProblem(topology, path, action);
   switch (action.do) {
     case "cut":
@@ -215,7 +215,7 @@ function verbProblem(topology: Topology, path: JsonPath, action: ActionFile): Pr
   }
 }
 
-function shardProblem(file: ScenarioFile, path: JsonPath, { shard, do: verb }: ActionFile): Problem {
+function shardProblem(file: ScenarioFile, path: JsonPath, { shard, do: verb }: EncodedAction): Problem {
   // The verb is checked before the names, since no name would make such an action right.
   const refusal = explainUnsupportedVerb(verb, file);
   if (refusal !== undefined) return problemAt(path, refusal);
@@ -233,6 +233,6 @@ function shardProblem(file: ScenarioFile, path: JsonPath, { shard, do: verb }: A
 }
 
 /** Checks everything but the timing, which the action of a lesson's button does not have. */
-export function validateAction(file: ScenarioFile, topology: Topology, path: JsonPath, action: ActionFile): Problem {
+export function validateAction(file: ScenarioFile, topology: Topology, path: JsonPath, action: EncodedAction): Problem {
   return shardProblem(file, path, action) ?? leftOutProblem(path, action) ?? verbProblem(topology, path, action);
 }

@@ -32,7 +32,7 @@ import {
   type Occurrence,
   type RunEnd,
 } from "./actionSchedule.ts";
-import { type ActionFile, actionTimingCodec, type DecodedAction, type DecodedActionOf } from "./actionSchema.ts";
+import { actionTimingCodec, type DecodedAction, type DecodedActionOf, type EncodedAction } from "./actionSchema.ts";
 import { type MembershipBound, membershipBoundAfter } from "./addedReplicas.ts";
 import { findImpossibleAction } from "./impossibleActions.ts";
 import { resolveListedGroups } from "./partitionGroups.ts";
@@ -55,11 +55,11 @@ type ForReplica = Extract<DecodedAction, { readonly kind: UntargetedCommand["kin
 /** A command for a certain replica, or for one that the run finds when the action is due. */
 function targetedStep(
   { replica, machine, zone: _, label, was, ...verb }: ForReplica,
-  { numbers, label: ownLabel }: Occurrence,
+  { faultIds, label: ownLabel }: Occurrence,
 ): ScenarioStep {
   const target = replica ?? machine ?? "random";
   if (typeof target === "number") return { ...verb, replicaId: target };
-  const aim = numbers.ends === undefined ? target : "same";
+  const aim = faultIds.ends === undefined ? target : "same";
   return { kind: "aimed", aim, label: label ?? ownLabel, verb, ...(was === undefined ? {} : { was }) };
 }
 
@@ -248,7 +248,7 @@ function compileOccurrence(occurrence: Occurrence, config: RunConfig, headcount:
 }
 
 /** Wraps `step` in a `leftOut` marker if the user's own settings override it. */
-function markOverridden(action: ActionFile, step: ScenarioStep): ScenarioStep {
+function markOverridden(action: EncodedAction, step: ScenarioStep): ScenarioStep {
   if (!("leftOut" in action) || action.leftOut === undefined || action.leftOut === false) return step;
   if (step.kind === "leftOut" || !isSetting(step)) return step;
   const allParts = partsOf(step);
@@ -262,7 +262,7 @@ function markOverridden(action: ActionFile, step: ScenarioStep): ScenarioStep {
 }
 
 /** All commands before the end of the run, ordered by time and then by position in the file. */
-export function actionsToCommands(actions: readonly ActionFile[], start: RunConfig, end: RunEnd): CommandsResult {
+export function actionsToCommands(actions: readonly EncodedAction[], start: RunConfig, end: RunEnd): CommandsResult {
   const zones = findZoneCandidates(actions, end, start);
   const limitProblem = checkActionLimit(actions, end.until, zones);
   if (limitProblem !== undefined) return { ok: false, problem: limitProblem };
@@ -273,7 +273,7 @@ export function actionsToCommands(actions: readonly ActionFile[], start: RunConf
   let config = start;
   let headcount: MembershipBound = { maxReplicas: start.cluster.replicaCount, mayHaveChanged: false };
   for (const occurrence of expandActionSchedule(actions, end, zones)) {
-    const { at, action, file, position, numbers, ifInZone } = occurrence;
+    const { at, action, encoded, position, faultIds, ifInZone } = occurrence;
     const steps = stepsByAction.get(action) ?? compileOccurrence(occurrence, config, headcount);
     if (action.kind === "write" || action.kind === "search") stepsByAction.set(action, steps);
     if ("key" in steps) {
@@ -282,16 +282,16 @@ export function actionsToCommands(actions: readonly ActionFile[], start: RunConf
         message.endsWith(".") && value !== undefined ? `${message} The value is ${VALUE_PLACEHOLDER}.` : message;
       return { ok: false, problem: problemAt(["actions", position, key], messageTemplate, value) };
     }
-    const { script, shard } = actionTimingCodec.read(file);
+    const { script, shard } = actionTimingCodec.read(encoded);
     const sharedFields = {
       ...(shard === undefined ? {} : { shard }),
-      ...numbers,
+      ...faultIds,
       ...(ifInZone.length === 0 ? {} : { ifInZone }),
       ...(script === true ? { script } : {}),
     };
     for (const requestedStep of steps) {
       // A skipped action changes nothing, so it neither covers an earlier value nor has one to restore.
-      const isSkipped = markOverridden(file, requestedStep).kind === "leftOut";
+      const isSkipped = markOverridden(encoded, requestedStep).kind === "leftOut";
       const step = isSkipped ? requestedStep : temporarySettings.resolve(requestedStep, occurrence.temporary, config);
       if (step === undefined) continue;
       const refused = config.shards && explainUnsupportedWithShards(config, step, shard);
@@ -303,9 +303,9 @@ export function actionsToCommands(actions: readonly ActionFile[], start: RunConf
       }
       // Membership requests complete at run time, so assume that every replica added so far may be a voter.
       const largest = { ...config, cluster: clusterOfSize(config.cluster, headcount.maxReplicas) };
-      const problem = end.omitsImpossible ? undefined : findImpossibleAction(file, position, step, largest);
+      const problem = end.omitsImpossible ? undefined : findImpossibleAction(encoded, position, step, largest);
       if (problem !== undefined) return { ok: false, problem };
-      const command = markOverridden(file, step);
+      const command = markOverridden(encoded, step);
       commands.push({ at, command, ...sharedFields });
       config = configAfterCommand(config, command);
       headcount = membershipBoundAfter(headcount, step);

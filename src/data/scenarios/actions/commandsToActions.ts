@@ -7,7 +7,7 @@ import { partsOfRequest } from "../../../model/protocol/replication/log.ts";
 import { encodeIndexOptions } from "../config/clusterOptions.ts";
 import { explicitLinkQuality } from "../config/networkSchema.ts";
 import { toMachineName, toOptionName } from "../parsing/modelNames.ts";
-import { type ActionFile, actionTimingCodec, actionCodec as form } from "./actionSchema.ts";
+import { actionTimingCodec, type EncodedAction, actionCodec as form } from "./actionSchema.ts";
 import { encodeSearchAction, encodeWriteAction, type ScenarioStep } from "./requestActions.ts";
 
 type ActionValue = Parameters<typeof form.write>[0];
@@ -87,7 +87,7 @@ function overriddenOptions({ step, parts = partsOf(step) }: SkippedScriptStep) {
   return parts.length === partsOf(step).length ? true : parts.map(toOptionName);
 }
 
-function withMachines(action: ActionFile): ActionFile {
+function withMachines(action: EncodedAction): EncodedAction {
   if ("replica" in action) {
     const { replica = "random", was, ...fields } = action;
     return { ...fields, machine: toMachineName(replica), ...(was === undefined ? {} : { was: toMachineName(was) }) };
@@ -106,7 +106,7 @@ function withMachines(action: ActionFile): ActionFile {
  * Writes scripted commands in their original form. The user's own commands are included, so they override the script
  * again when the file is read.
  */
-export function commandsToActions(commands: readonly TimedCommand[], config: RunConfig): ActionFile[] {
+export function commandsToActions(commands: readonly TimedCommand[], config: RunConfig): EncodedAction[] {
   return commands.map(({ at, command, original = command, ...fields }) => {
     const action = form.write(actionOf(original, config));
     const { at: instant, ...timingFields } = actionTimingCodec.write({ at, ...fields });

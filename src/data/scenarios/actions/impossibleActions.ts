@@ -15,7 +15,7 @@ import {
   valueAt,
 } from "../validation/scenarioProblem.ts";
 import { explainUnsupportedStep } from "../validation/unsupportedFeatures.ts";
-import type { ActionFile } from "./actionSchema.ts";
+import type { EncodedAction } from "./actionSchema.ts";
 import type { ScenarioStep } from "./requestActions.ts";
 
 /** Maps model fields to the scenario options that have a different name. */
@@ -67,7 +67,7 @@ function randomPauseProblem(config: RunConfig, command: Command) {
 
 /** Reports a command that no run could execute. Without this check, the run would skip the action. */
 export function findImpossibleAction(
-  action: ActionFile,
+  action: EncodedAction,
   position: number,
   step: ScenarioStep,
   config: RunConfig,

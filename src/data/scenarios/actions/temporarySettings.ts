@@ -4,12 +4,12 @@
  */
 import type { Setting } from "../../../model/protocol/commands.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
-import type { ActionFile } from "./actionSchema.ts";
+import type { EncodedAction } from "./actionSchema.ts";
 import type { ScenarioStep } from "./requestActions.ts";
 
 type Reversible = Extract<Setting, { kind: "setRule" | "setSearchIndex" }>;
 
-export function isReversibleSetting(action: ActionFile): boolean {
+export function isReversibleSetting(action: EncodedAction): boolean {
   return action.do === "setRule" || action.do === "setSearchIndex";
 }
 

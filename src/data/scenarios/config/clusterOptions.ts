@@ -13,7 +13,7 @@ import {
 } from "../../../model/protocol/leaderless/leaderless.ts";
 import { serializeDuration } from "../../formats/duration.ts";
 import { type Decoded, listCodec, mapCodec, objectCodec, renamedField } from "../parsing/codecs.ts";
-import { flag, integerInLimit, oneOf } from "../parsing/validators.ts";
+import { booleanSchema, integerInLimit, oneOf } from "../parsing/validators.ts";
 import { durationCodec, replica } from "../parsing/valueCodecs.ts";
 import { collectNeutralOptions, durationOption, type OptionField, option } from "./optionFields.ts";
 
@@ -78,15 +78,15 @@ export const leaderlessShape = {
     default: DEFAULT_LEADERLESS.readRepair,
     description: "Whether a read updates the stale replicas that it finds, and whether it waits for them.",
   }),
-  askBeforeWriting: option(flag, {
+  askBeforeWriting: option(booleanSchema, {
     default: DEFAULT_LEADERLESS.askBeforeWriting,
     description: "The coordinator reads R replicas first and chooses a later timestamp than theirs.",
   }),
-  hintedHandoff: option(flag, {
+  hintedHandoff: option(booleanSchema, {
     default: DEFAULT_LEADERLESS.hintedHandoff,
     description: "The coordinator keeps a write for an unreachable replica and delivers it later.",
   }),
-  antiEntropy: option(flag, {
+  antiEntropy: option(booleanSchema, {
     default: DEFAULT_LEADERLESS.antiEntropy,
     description: "Replicas compare and repair their data in the background.",
   }),
@@ -94,7 +94,7 @@ export const leaderlessShape = {
     default: DEFAULT_LEADERLESS.antiEntropyInterval,
     description: "The time between comparisons.",
   }),
-  confirmNeighbours: option(flag, {
+  confirmNeighbours: option(booleanSchema, {
     default: DEFAULT_LEADERLESS.confirmNeighbours,
     description: "A search asks R replicas for the current version of every result.",
   }),
@@ -107,12 +107,12 @@ export const leaderlessShape = {
     description:
       "Whether W and R count all replicas, or only those in the coordinator's region. With `region`, neither may exceed the size of the smallest region. It has no effect without `cluster.regions`, and so none with shards.",
   }),
-  bootstrap: option(flag, {
+  bootstrap: option(booleanSchema, {
     neutral: false,
     description:
       "A replica that restarts with an empty disk refuses clients until it has streamed the data of every replica that answers, and of at least one. If it crashes meanwhile, it restarts with what it has.",
   }),
-  drain: option(flag, {
+  drain: option(booleanSchema, {
     neutral: false,
     description:
       "A rolling restart waits 1.5 s after each replica returns, so that no coordinator stops before it has stored its hints.",
@@ -134,7 +134,7 @@ export const leaderlessShape = {
     description:
       "Each replica sends its hints in rounds that are this far apart, but at least 10 ms. A hint leaves in its second round, or in its first if its replica has restarted, and a rolling restart does not wait for it. Zero means as soon as it hears from their replica.",
   }),
-  dropsLateWrites: option(flag, {
+  dropsLateWrites: option(booleanSchema, {
     neutral: false,
     description:
       "A replica discards a coordinator's write that has waited in its queue for 1.5 s, so it is stale after a pause until it is repaired.",
@@ -144,7 +144,7 @@ export const leaderlessShape = {
     description:
       "With R = 1, a coordinator passes each search to one random replica that counts towards R, which may be itself. It keeps choosing a silent replica for this long, unless a rolling restart stopped that replica. Zero means that it asks all replicas.",
   }),
-  rotatingClients: option(flag, {
+  rotatingClients: option(booleanSchema, {
     neutral: false,
     description:
       "A client sends its requests to each replica in turn, but with regional quorums only within its region. It skips only the replicas that refuse connections. It has no effect with shards.",

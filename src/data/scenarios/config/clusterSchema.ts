@@ -12,7 +12,7 @@ import { metadata } from "../leaderless/metadataOptions.ts";
 import { queueOrder } from "../overload/overloadOptions.ts";
 import { listCodec, mapCodec, objectCodec, omitDefaults, renamedField } from "../parsing/codecs.ts";
 import { READ_POLICIES, RULE_NAMES } from "../parsing/modelNames.ts";
-import { flag, integerWithin, nonEmptyString, oneOf } from "../parsing/validators.ts";
+import { booleanSchema, integerWithin, nonEmptyString, oneOf } from "../parsing/validators.ts";
 import { durationCodec, durationRangeCodec, mode, replica } from "../parsing/valueCodecs.ts";
 import { leaderless, membershipShape, searchIndex } from "./clusterOptions.ts";
 import { durationOption, option } from "./optionFields.ts";
@@ -31,7 +31,7 @@ const rules = mapCodec(
 );
 
 function ruleFlags() {
-  const optionalFlag = z.optional(flag);
+  const optionalFlag = z.optional(booleanSchema);
   const flags = Object.fromEntries(RULE_NAMES.map((name) => [name, optionalFlag]));
   return flags as Record<(typeof RULE_NAMES)[number], typeof optionalFlag>;
 }
@@ -80,7 +80,7 @@ export const clusterShape = {
   }),
   degrade: renamedField(
     "synchronousDegrades",
-    option(flag, {
+    option(booleanSchema, {
       default: DEFAULT_CLUSTER.synchronousDegrades,
       description: "In `sync` mode, lets the leader acknowledge writes alone while a replica is unresponsive.",
     }),

@@ -4,7 +4,7 @@
  */
 import { seconds } from "../../../base/units.ts";
 import { offsetProblem, parseDuration } from "../../formats/duration.ts";
-import type { ActionFile } from "../actions/actionSchema.ts";
+import type { EncodedAction } from "../actions/actionSchema.ts";
 import { currentSpelling, isRandomFaults, otherSpellingAt } from "../parsing/aliases.ts";
 import type { ScenarioFile, WorkloadFile } from "../schema.ts";
 import type { ShardsFile } from "../shards/shardsSchema.ts";
@@ -76,7 +76,7 @@ const LEGACY_MAX_DURATION = seconds(600);
 const LEGACY_MAX_ID_LENGTH = 64;
 
 /** True when an action exceeds the limits of older versions, which ignored it: a replay has to ignore it too. */
-function exceedsLegacyLimits(action: ActionFile): boolean {
+function exceedsLegacyLimits(action: EncodedAction): boolean {
   if (action.do === "write" || action.do === "delete") return action.id.length > LEGACY_MAX_ID_LENGTH;
   const { at, every, for: duration, ...actionFields } = action;
   return Object.values(actionFields).some(
@@ -91,7 +91,7 @@ function exceedsLegacyLimits(action: ActionFile): boolean {
  * In handwritten, unsharded scenarios a crash kills only the process, so the machine still refuses requests. In sharded
  * clusters and legacy documents, a crashed machine is silent.
  */
-export function defaultToProcessCrashes(actions: readonly ActionFile[]): ActionFile[] {
+export function defaultToProcessCrashes(actions: readonly EncodedAction[]): EncodedAction[] {
   return actions.map((action) => {
     const isCrash = action.do === "crash" || (isRandomFaults(action) && action.fault === "crash");
     return isCrash && action.silent === undefined ? { ...action, silent: false } : action;
@@ -126,7 +126,7 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
   }
   // If the file has a `workload`, rates that it does not name are zero.
   const reach = file.reach ?? (file.actions?.some(exceedsLegacyLimits) === true ? "narrow" : undefined);
-  const hasAction = (verb: ActionFile["do"]) =>
+  const hasAction = (verb: EncodedAction["do"]) =>
     file.actions?.some((action) => currentSpelling(action.do) === verb) === true;
   const clocks = file.clocks ?? (hasAction("clock") ? "sinceZero" : undefined);
   const faults = file.faults ?? (hasAction("isolate") || hasAction("randomFaults") ? "together" : undefined);

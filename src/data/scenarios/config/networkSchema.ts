@@ -14,14 +14,14 @@ import {
   optionalField,
   withChecks,
 } from "../parsing/codecs.ts";
-import { flag, nonEmptyString, numberWithin, orMissing, share, strictRecord } from "../parsing/validators.ts";
+import { booleanSchema, nonEmptyString, numberWithin, orMissing, share, strictRecord } from "../parsing/validators.ts";
 import { durationCodec, durationRangeCodec, memberOrController } from "../parsing/valueCodecs.ts";
 
 const numberAbove = (low: number) => numberWithin(low, 1e12);
 
 /** The mean of an exponential distribution. A file can give the rate per millisecond instead. */
 const exponentialMean = defineCodec(
-  strictRecord({ mean: z.optional(durationCodec.check), rate: z.optional(numberAbove(1e-9)) }).check(
+  strictRecord({ mean: z.optional(durationCodec.schema), rate: z.optional(numberAbove(1e-9)) }).check(
     z.refine(
       ({ mean, rate }) => (mean === undefined) !== (rate === undefined),
       'needs exactly one of "mean" and "rate".',
@@ -162,7 +162,7 @@ export const network = objectCodec({
         from: memberOrController,
         to: memberOrController,
         /** True to change the opposite direction of the link too. */
-        both: z.optional(flag),
+        both: z.optional(booleanSchema),
         ...qualityShape,
       }),
     ),

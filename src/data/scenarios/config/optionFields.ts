@@ -8,8 +8,8 @@ import {
   type CodecShape,
   type Decoded,
   type Encoded,
+  type FieldCodec,
   optionalField,
-  type Part,
 } from "../parsing/codecs.ts";
 import { durationCodec } from "../parsing/valueCodecs.ts";
 import {
@@ -27,7 +27,7 @@ export interface Precondition {
 }
 
 /** What it means to omit an option. */
-type Omission<Model, Neutral> =
+type WhenOmitted<Model, Neutral> =
   /** The value, as a file spells it, that means the same. A scenario needs it to turn off what its preset has set. */
   | { readonly neutral: Neutral }
   /** The value in the model's default configuration. */
@@ -35,7 +35,7 @@ type Omission<Model, Neutral> =
   /** Markdown, for a default that depends on other options or is not a value. */
   | { readonly ifOmitted: string };
 
-type OptionFacts<Model = unknown, Neutral = unknown> = Omission<Model, Neutral> & {
+type OptionMetadata<Model = unknown, Neutral = unknown> = WhenOmitted<Model, Neutral> & {
   /** Markdown for docs/reference/scenario.md. */
   readonly description: string;
   /** Markdown for the reference, if the validator does not tell the whole type or range. */
@@ -43,14 +43,14 @@ type OptionFacts<Model = unknown, Neutral = unknown> = Omission<Model, Neutral> 
   readonly precondition?: Precondition;
 };
 
-/** `zero` and `tooLong` replace the usual error messages for such values. */
+/** `zeroMessage` and `tooLongMessage` replace the usual error messages for such values. */
 interface DurationRange extends Limit<Micros> {
-  readonly zero?: string;
-  readonly tooLong?: string;
+  readonly zeroMessage?: string;
+  readonly tooLongMessage?: string;
 }
 
 export interface OptionField extends Codec {
-  readonly facts: OptionFacts;
+  readonly metadata: OptionMetadata;
   readonly range?: DurationRange;
 }
 
@@ -59,21 +59,21 @@ export type OptionsFor<Config> = {
   readonly [Key in keyof Config]-?: NonNullable<Config[Key]> extends Micros ? Required<OptionField> : OptionField;
 };
 
-export function option<Field extends Part, const Neutral extends Encoded<Field> = never>(
+export function option<Field extends FieldCodec, const Neutral extends Encoded<Field> = never>(
   part: Field,
-  facts: OptionFacts<Decoded<Field>, Neutral>,
+  metadata: OptionMetadata<Decoded<Field>, Neutral>,
 ) {
-  return { ...optionalField(part), facts };
+  return { ...optionalField(part), metadata };
 }
 
 /** {@link findRangeProblem} checks the range, once the preset and the database's settings have been applied. */
-export function durationOption(range: DurationRange, facts: OptionFacts<Micros, string>) {
+export function durationOption(range: DurationRange, facts: OptionMetadata<Micros, string>) {
   return { ...option(durationCodec, facts), range };
 }
 
 /** Leaves out legacy options and old spellings, which are plain fields. */
 export function listOptionFields(shape: CodecShape): readonly (readonly [name: string, field: OptionField])[] {
-  return Object.entries(shape).filter((entry): entry is [string, OptionField] => "facts" in entry[1]);
+  return Object.entries(shape).filter((entry): entry is [string, OptionField] => "metadata" in entry[1]);
 }
 
 /** The first duration in `options` that is out of range. `path` leads to `options`. */
@@ -83,15 +83,17 @@ export function findRangeProblem(shape: CodecShape, path: JsonPath, options: unk
     if (range === undefined || typeof text !== "string") return undefined;
     const refuse = (message: string) => problemAt([...path, name], message, text);
     const value = parseDuration(text);
-    if (value === 0 && range.zero !== undefined) return refuse(range.zero);
+    if (value === 0 && range.zeroMessage !== undefined) return refuse(range.zeroMessage);
     if (value < range.min) return refuse(`must be at least ${serializeDuration(range.min)}`);
-    return value > range.max ? refuse(range.tooLong ?? `must be at most ${serializeDuration(range.max)}`) : undefined;
+    return value > range.max
+      ? refuse(range.tooLongMessage ?? `must be at most ${serializeDuration(range.max)}`)
+      : undefined;
   });
 }
 
 type WithoutNeutral<Shape, Options> = {
-  [Key in keyof Options]: Shape extends Record<Key, { readonly facts: infer Facts }>
-    ? Exclude<Options[Key], Facts extends { readonly neutral: infer Neutral } ? Neutral : never>
+  [Key in keyof Options]: Shape extends Record<Key, { readonly metadata: infer Metadata }>
+    ? Exclude<Options[Key], Metadata extends { readonly neutral: infer Neutral } ? Neutral : never>
     : Options[Key];
 };
 
@@ -105,8 +107,8 @@ export function collectNeutralOptions<Shape extends CodecShape>(
 ) {
   const rank = (name: string): number => (leadingKeys.includes(name) ? leadingKeys.indexOf(name) : leadingKeys.length);
   const neutrals = listOptionFields(shape)
-    .flatMap(([name, { facts, read }]) =>
-      "neutral" in facts ? [{ name, inFile: facts.neutral, inModel: read(facts.neutral) }] : [],
+    .flatMap(([name, { metadata, read }]) =>
+      "neutral" in metadata ? [{ name, inFile: metadata.neutral, inModel: read(metadata.neutral) }] : [],
     )
     .sort((a, b) => rank(a.name) - rank(b.name));
   return {

@@ -21,7 +21,7 @@ import {
 } from "../config/optionFields.ts";
 import { defineCodec, mapCodec, objectCodec } from "../parsing/codecs.ts";
 import { parseReplicaName } from "../parsing/modelNames.ts";
-import { flag, integerInLimit, integerWithin, nonEmptyString, oneOf } from "../parsing/validators.ts";
+import { booleanSchema, integerInLimit, integerWithin, nonEmptyString, oneOf } from "../parsing/validators.ts";
 
 /** In a list of members, these names stand for data machines. Every other name but "separate" is a zone. */
 export const MACHINE_NAME = /^[rm]([1-9]|[1-4][0-9]|50)$/;
@@ -57,7 +57,7 @@ export const machine = defineCodec(
 
 const LEASE_RANGE = {
   ...LIMITS.controllerTimeout,
-  zero: "must be longer than zero. For no lease, remove this option.",
+  zeroMessage: "must be longer than zero. For no lease, remove this option.",
 };
 
 // Only `firstMember` needs members. The other options for members describe a database, so
@@ -82,7 +82,7 @@ export const controllerShape = {
     description:
       "The silence after which the controller declares a replica down. It must be longer than `pingInterval`.",
   }),
-  detectsDisconnect: option(flag, {
+  detectsDisconnect: option(booleanSchema, {
     default: DEFAULT_CONTROLLER.detectsDisconnect,
     description: 'The controller notices a `crash` with `"silent": false` at once, unless the replica holds a lease.',
   }),
@@ -103,7 +103,7 @@ export const controllerShape = {
     description:
       'The silence after which the leader [stops waiting for a follower](../concepts/primary-backup.md#dropping-a-silent-follower) without the controller\'s consent, if `minInSync` replicas remain. This can lose acknowledged writes. Must be longer than `heartbeatInterval`. `"0s"` means never.',
   }),
-  uncleanElection: option(flag, {
+  uncleanElection: option(booleanSchema, {
     ifOmitted: "`true` only for `async` or W = 1",
     description:
       "Lets the controller appoint a replica outside the in-sync set once the whole set is down. This can lose acknowledged writes.",
@@ -143,7 +143,7 @@ export const controllerShape = {
     precondition: controllerMembers,
     description: "The data machine whose member leads the controller at the start.",
   }),
-  oddMembers: option(flag, {
+  oddMembers: option(booleanSchema, {
     neutral: false,
     description: "With `shared` and an even number of members, one machine goes without a member.",
   }),
@@ -159,7 +159,7 @@ export const controllerShape = {
     ifOmitted: "`pingInterval`",
     description: "How long the members then take to elect another.",
   }),
-  keepsTimers: option(flag, {
+  keepsTimers: option(booleanSchema, {
     neutral: false,
     description: "That election does not restart the replicas' `failoverAfter` timeouts.",
   }),
@@ -185,7 +185,7 @@ export const controllerShape = {
     description:
       "With `forced`, a leadership transfer promotes the successor without stopping the leader, and can lose writes. It applies only if unclean elections are allowed.",
   }),
-  failsafe: option(flag, {
+  failsafe: option(booleanSchema, {
     neutral: false,
     precondition: {
       isUsed: ({ cluster }) => cluster.controller?.lease !== undefined,
@@ -211,7 +211,7 @@ export const controllerShape = {
     description:
       "A `sticky` client looks for another leader only when its leader refuses it, and reconnects at growing intervals of up to 5 s.",
   }),
-  announcesDown: option(flag, {
+  announcesDown: option(booleanSchema, {
     neutral: false,
     description:
       "Replies name the replicas that the controller has declared down. Clients then avoid those replicas, unless only the leader may answer or the others fail too. Presets and the drill turn it on.",
@@ -221,16 +221,16 @@ export const controllerShape = {
     description:
       "A replica that was declared down for its silence gets neither news nor entries until this long after its return, and answers from its old state. A restart of the replica or an election among the members skips this wait, but the replica always needs the controller to return.",
   }),
-  trustsOwnCopy: option(flag, {
+  trustsOwnCopy: option(booleanSchema, {
     neutral: false,
     description:
       "In synchronous mode, a replica that has restarted or been deposed serves reads until the controller tells it that it is out of sync.",
   }),
-  electsOnStart: option(flag, {
+  electsOnStart: option(booleanSchema, {
     neutral: false,
     description: "If a majority of the members has restarted, they elect without waiting for `leaderTimeout`.",
   }),
-  survivorDecides: option(flag, {
+  survivorDecides: option(booleanSchema, {
     neutral: false,
     description:
       "If the controller has exactly two members, one decides without the other, and `rejoinTime` applies to every replica that returns. If they are separated, the member that more clients reach decides, or else the one on the higher machine.",

@@ -4,8 +4,8 @@ import { CONTROLLER, isReplica } from "../../../base/ids.ts";
 import { memberCount, type RunConfig } from "../../../model/protocol/config/config.ts";
 import { listControllerMembers } from "../../../model/protocol/controller/controllerMembers.ts";
 import { parseDuration, serializeDuration } from "../../formats/duration.ts";
-import type { ActionFile } from "../actions/actionSchema.ts";
-import { highestReplica } from "../actions/addedReplicas.ts";
+import type { EncodedAction } from "../actions/actionSchema.ts";
+import { findReplicaBounds } from "../actions/addedReplicas.ts";
 import { resolveListedGroups } from "../actions/partitionGroups.ts";
 import { formatScenarioProblem, problemAt } from "../validation/scenarioProblem.ts";
 
@@ -16,15 +16,15 @@ export function warnAboutLongLease({ cluster: { controller } }: RunConfig): read
 }
 
 /** Returns a function that counts the replicas, or machines, that the cluster has had when an action first happens. */
-function createMemberCounter(actions: readonly ActionFile[], config: RunConfig): (action: ActionFile) => number {
-  if (config.shards === undefined) return highestReplica(memberCount(config), actions).at;
-  const startOf = ({ at, every }: ActionFile): number => parseDuration(at ?? every ?? "0s");
+function createMemberCounter(actions: readonly EncodedAction[], config: RunConfig): (action: EncodedAction) => number {
+  if (config.shards === undefined) return findReplicaBounds(memberCount(config), actions).at;
+  const startOf = ({ at, every }: EncodedAction): number => parseDuration(at ?? every ?? "0s");
   const joinTimes = actions.filter((action) => action.do === "addMachine").map(startOf);
   return (action) => memberCount(config) + joinTimes.filter((joinTime) => joinTime <= startOf(action)).length;
 }
 
 /** An unlisted controller joins the unlisted replicas, so it is alone if the groups list every replica. */
-export function warnAboutUnlistedController(actions: readonly ActionFile[], config: RunConfig): readonly string[] {
+export function warnAboutUnlistedController(actions: readonly EncodedAction[], config: RunConfig): readonly string[] {
   if (config.cluster.controller === undefined) return [];
   const members = listControllerMembers(config).map(({ address }) => address);
   const countMembersAt = createMemberCounter(actions, config);

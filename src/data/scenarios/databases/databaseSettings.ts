@@ -58,7 +58,7 @@ function parseSettings(
     if (row === undefined) return settingProblem(name, explainUnknownSetting(name, preset));
     if (row.name in explicitValues)
       return settingProblem(name, `sets "${row.name}" for the second time. Keep only one name.`);
-    const conflictingOption = row.options.find((path) => readOption(file, path) !== undefined);
+    const conflictingOption = row.optionPaths.find((path) => readOption(file, path) !== undefined);
     if (conflictingOption !== undefined)
       return settingProblem(name, `sets "${conflictingOption}", which is also given. Keep only one of them.`);
     const parsed = parseSetting(row, value);
@@ -98,8 +98,8 @@ function expandGroup(previous: ExpandedSettings, group: SettingGroup): ExpandedS
   const config = buildMappedConfig(previous.file);
   const target = completeValues(group, config, previous.explicitValues);
   // A correction could not change an ordinary option. Such a cluster gets the warning for ordinary options instead.
-  const isMixed = listRows(group).some(({ options }) =>
-    options.some((path) => readOption(previous.file, path) !== undefined),
+  const isMixed = listRows(group).some(({ optionPaths }) =>
+    optionPaths.some((path) => readOption(previous.file, path) !== undefined),
   );
   const { values, rule } = (isMixed ? undefined : group.correct?.(target, config)) ?? {
     values: target,
@@ -156,7 +156,7 @@ function checkFixed(expansion: ExpandedSettings, preset: Preset, settings: objec
 }
 
 function setsSize(group: SettingGroup): boolean {
-  return listRows(group).some(({ options: [path] }) => path === "cluster.replicas" || path === "shards.count");
+  return listRows(group).some(({ optionPaths: [path] }) => path === "cluster.replicas" || path === "shards.count");
 }
 
 export function expandSettings(sourceFile: ScenarioFile): ExpandedSettings {

@@ -18,7 +18,7 @@ export const NODES: SettingRow = {
   name: "nodes",
   description: "Servers or pods that can store data.",
   format: integerWithUnit("count", { min: 1, simulatedMax: MAX_REPLICAS }),
-  options: [],
+  optionPaths: [],
 };
 
 /** Without shards, a node that only votes in the controller counts too. */
@@ -40,7 +40,7 @@ export function findNodesOption({ database }: Preset, isSharded: boolean): Optio
 
 /** The database's setting for an option, or else the option itself. */
 export function nameOption({ database }: Preset, path: OptionPath): string {
-  return listRows(...database.settings.groups).find(({ options }) => options[0] === path)?.name ?? path;
+  return listRows(...database.settings.groups).find(({ optionPaths }) => optionPaths[0] === path)?.name ?? path;
 }
 
 /**

@@ -44,8 +44,8 @@ export function yieldToFlags(sourceFile: ScenarioFile, flags: ReadonlyMap<string
   const names = [...keys.flatMap((key) => findSettingName(key) ?? []), ...Object.keys(flags.get(SETTINGS_PATH) ?? {})];
   const flaggedRows = names.flatMap((name) => rowOf(name) ?? []);
   const fileSettings = Object.entries(file.cluster?.settings ?? {});
-  const isDisplaced = ({ options }: SettingRow): boolean =>
-    options.some((path) => keys.some((key) => overlaps(key, path)));
+  const isDisplaced = ({ optionPaths }: SettingRow): boolean =>
+    optionPaths.some((path) => keys.some((key) => overlaps(key, path)));
   const fileRows = fileSettings.flatMap(([name]) => rowOf(name) ?? []);
   const displacedRows = fileRows.filter(isDisplaced);
   const replacedNames = [
@@ -69,7 +69,7 @@ export function yieldToFlags(sourceFile: ScenarioFile, flags: ReadonlyMap<string
   const expandedFile = (resizedSettings.problem === undefined ? resizedSettings : expandSettings(file)).file;
   const plainCount = keys.find(
     (key) =>
-      rowOf(findSettingName(key) ?? "")?.options.includes("cluster.regions") && typeof flags.get(key) === "number",
+      rowOf(findSettingName(key) ?? "")?.optionPaths.includes("cluster.regions") && typeof flags.get(key) === "number",
   );
   if (plainCount !== undefined && expandedFile.cluster?.regions?.length)
     throw new AssignmentError(
@@ -77,10 +77,10 @@ export function yieldToFlags(sourceFile: ScenarioFile, flags: ReadonlyMap<string
     );
   const withRates = expandedFile.workload ? withWorkloadSection(file) : file;
   const rewritten = displacedRows
-    .flatMap(({ options }) => options)
+    .flatMap(({ optionPaths }) => optionPaths)
     .reduce((updated, path) => withOption(updated, path, readOption(expandedFile, path)), withRates);
   return withoutOptions(
     withOption(rewritten, SETTINGS_PATH, keptSettings.length === 0 ? undefined : Object.fromEntries(keptSettings)),
-    flaggedRows.flatMap(({ options }) => options),
+    flaggedRows.flatMap(({ optionPaths }) => optionPaths),
   );
 }

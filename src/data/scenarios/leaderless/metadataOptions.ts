@@ -4,10 +4,10 @@ import { DEFAULT_METADATA, type MetadataConfig } from "../../../model/protocol/l
 import { collectNeutralOptions, durationOption, type OptionsFor, option } from "../config/optionFields.ts";
 import { machine } from "../controller/controllerOptions.ts";
 import { mapCodec, objectCodec } from "../parsing/codecs.ts";
-import { flag, integerWithin } from "../parsing/validators.ts";
+import { booleanSchema, integerWithin } from "../parsing/validators.ts";
 
 export const metadataShape = {
-  enabled: option(flag, {
+  enabled: option(booleanSchema, {
     default: true,
     description: "`false` turns off the metadata of a preset.",
   }),
@@ -34,7 +34,7 @@ export const metadataShape = {
     description:
       "The most nodes that vote and can lead, counted from `firstMember`. If you remove a voter from the cluster, another node gets its vote.",
   }),
-  neededToStart: option(flag, {
+  neededToStart: option(booleanSchema, {
     neutral: false,
     description: "A node that starts while it cannot reach the leader fails reads and searches until it can.",
   }),

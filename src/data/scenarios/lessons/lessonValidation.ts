@@ -4,7 +4,7 @@ import { seconds } from "../../../base/units.ts";
 import { SHARDED_MEASURES } from "../../../model/protocol/lessons/lessonScenes.ts";
 import { MAX_EXERCISE_ACTIONS, MAX_EXERCISE_SECONDS } from "../../classroom/limits.ts";
 import { parseDuration } from "../../formats/duration.ts";
-import type { ActionFile } from "../actions/actionSchema.ts";
+import type { EncodedAction } from "../actions/actionSchema.ts";
 import type { ScenarioFile } from "../schema.ts";
 import {
   findFirstProblem,
@@ -23,7 +23,7 @@ type Problem = ScenarioProblem | undefined;
 
 type MemberProblem = (path: JsonPath, name: string | undefined) => Problem;
 
-type ActionProblem = (path: JsonPath, action: ActionFile) => Problem;
+type ActionProblem = (path: JsonPath, action: EncodedAction) => Problem;
 
 const NAMES = /\{([^{}]*)\}/g;
 
@@ -75,7 +75,11 @@ function answerProblem(member: MemberProblem, path: JsonPath, question: Question
 /** Options of actions that make no sense for a button, whose actions happen once and immediately. */
 const SCRIPT_ONLY_OPTIONS = ["at", "every", "times", "for", "script", "leftOut", "label", "was"] as const;
 
-function buttonProblemAt(actionProblem: ActionProblem, path: JsonPath, actions: readonly ActionFile[] = []): Problem {
+function buttonProblemAt(
+  actionProblem: ActionProblem,
+  path: JsonPath,
+  actions: readonly EncodedAction[] = [],
+): Problem {
   return findFirstProblem(actions, (action, index) => {
     const key = SCRIPT_ONLY_OPTIONS.find((name) => Object.hasOwn(action, name));
     if (key !== undefined) {

@@ -36,7 +36,7 @@ interface QuestionTemplate {
 /** Number of replicas, and of clients, about which questions are offered, so that the list stays short. */
 const MAX_OFFERED_MEMBERS = 9;
 
-const general: readonly QuestionTemplate[] = [
+const CLUSTER_QUESTIONS: readonly QuestionTemplate[] = [
   {
     measure: { of: "leader" },
     name: "The next leader",
@@ -184,9 +184,9 @@ interface TemplateSet {
 }
 
 const TEMPLATES: Readonly<Record<ClusterKind, TemplateSet>> = {
-  led: { forCluster: general, forReplica: followerQuestions },
+  led: { forCluster: CLUSTER_QUESTIONS, forReplica: followerQuestions },
   leaderless: {
-    forCluster: general.filter(({ measure }) => measure.of !== "leader"),
+    forCluster: CLUSTER_QUESTIONS.filter(({ measure }) => measure.of !== "leader"),
     forReplica: leaderlessReplicaQuestions,
   },
 };
@@ -200,7 +200,7 @@ export function listQuestionTemplates({ cluster, workload }: RunConfig): readonl
   return [...forCluster, ...replicas.flatMap(forReplica), ...clients.flatMap(clientQuestions), ...pairQuestions];
 }
 
-function memberOf(measure: Measure): Address | undefined {
+function subjectOf(measure: Measure): Address | undefined {
   if ("replica" in measure) return measure.replica;
   return "client" in measure ? measure.client : undefined;
 }
@@ -210,25 +210,26 @@ export function isSameMeasure(measure: Measure, otherMeasure: Measure): boolean 
   if (measure.of === "differingAnswers" && otherMeasure.of === measure.of) {
     return measure.clients.every((client) => otherMeasure.clients.includes(client));
   }
-  return measure.of === otherMeasure.of && memberOf(measure) === memberOf(otherMeasure);
+  return measure.of === otherMeasure.of && subjectOf(measure) === subjectOf(otherMeasure);
 }
 
 export interface AnsweredQuestion {
-  readonly askable: QuestionTemplate;
+  readonly template: QuestionTemplate;
   readonly answer: SceneAnswer;
 }
 
-/** The questions that make sense in a run. `answers` has the run's answers, in the order of `askables`. */
+/** The questions that make sense in a run. `answers` has the run's answers, in the order of `templates`. */
 export function filterMeaningfulQuestions(
-  askables: readonly QuestionTemplate[],
+  templates: readonly QuestionTemplate[],
   answers: readonly (SceneAnswer | undefined)[],
 ): readonly AnsweredQuestion[] {
-  const answeredQuestions = askables.flatMap((askable, index) =>
-    answers[index] === undefined ? [] : [{ askable, answer: answers[index] }],
+  const answeredQuestions = templates.flatMap((template, index) =>
+    answers[index] === undefined ? [] : [{ template, answer: answers[index] }],
   );
   const measured = (wantedMeasure: Measure) =>
-    answeredQuestions.find(({ askable }) => isSameMeasure(askable.measure, wantedMeasure))?.answer.value ?? Number.NaN;
-  return answeredQuestions.filter(({ askable: { measure }, answer: { value } }) => {
+    answeredQuestions.find(({ template }) => isSameMeasure(template.measure, wantedMeasure))?.answer.value ??
+    Number.NaN;
+  return answeredQuestions.filter(({ template: { measure }, answer: { value } }) => {
     switch (measure.of) {
       case "leader":
       case "saved":
@@ -321,8 +322,8 @@ export function suggestedAnswerKind(kind: AnswerKind["kind"], unit: string, valu
 }
 
 /** A first version of a lesson's question, which the author can change. The answer is shown at `until`. */
-export function suggestedQuestion({ askable, answer }: AnsweredQuestion, until: SceneTime): SceneQuestion {
-  const { measure, text, answerText, unit } = askable;
+export function suggestedQuestion({ template, answer }: AnsweredQuestion, until: SceneTime): SceneQuestion {
+  const { measure, text, answerText, unit } = template;
   const [kind = "choose"] = answerKindsOf(measure);
   return {
     ...suggestedAnswerKind(kind, unit, answer.value),

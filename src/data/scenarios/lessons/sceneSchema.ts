@@ -27,7 +27,7 @@ import {
 } from "../parsing/codecs.ts";
 import { parseReplicaName } from "../parsing/modelNames.ts";
 import {
-  flag,
+  booleanSchema,
   integerWithin,
   listSchema,
   nonEmptyString,
@@ -58,7 +58,7 @@ const prose = defineCodec(
 
 /** A fixed time, or the time of the next event of some kind, such as the next leader. */
 const time = defineCodec(
-  z.union([durationCodec.check, strictRecord({ next: oneOf(AWAITABLE_EVENTS) })], {
+  z.union([durationCodec.schema, strictRecord({ next: oneOf(AWAITABLE_EVENTS) })], {
     error: ({ input }) =>
       (typeof input === "string" ? durationTextProblem(input) : undefined) ??
       orMissing('must be a duration, or an event to wait for, as in { "next": "leader" }')({ input }),
@@ -156,7 +156,7 @@ const condition = objectCodec({ measure, is: allowedRange });
 
 /** Conditions under which a sentence is true, by name. */
 const conditions = defineCodec(
-  z.record(z.string(), condition.check),
+  z.record(z.string(), condition.schema),
   (file): readonly SentenceCondition[] =>
     Object.entries(file).map(([name, entry]) => ({ name, ...condition.read(entry) })),
   (list) => Object.fromEntries(list.map((entry) => [entry.name, condition.write(entry)])),
@@ -164,17 +164,17 @@ const conditions = defineCodec(
 
 /** The conditions of a question, whose list is empty where the file has none. */
 const questionConditions = defineCodec(
-  z.optional(conditions.check),
+  z.optional(conditions.schema),
   (file = {}) => conditions.read(file),
   (list) => (list.length === 0 ? undefined : conditions.write(list)),
 );
 
 /** The actions of a button. A lesson keeps them in the form of the file. */
-const buttonActions = defineCodec(listSchema(actionCodec.check, 1), (file): FileActions => file, parseActions);
+const buttonActions = defineCodec(listSchema(actionCodec.schema, 1), (file): FileActions => file, parseActions);
 
 /** A replica as an answer, or "nobody", which is 0 in a run. */
 const pick = defineCodec(
-  z.union([replica.check, z.literal("nobody")]),
+  z.union([replica.schema, z.literal("nobody")]),
   (name): number => (name === "nobody" ? 0 : parseReplicaName(name)),
   (ordinal) => (ordinal === 0 ? "nobody" : `r${ordinal}`),
 );
@@ -201,7 +201,7 @@ const reason = objectCodec({
    * The guesses that get this explanation: the position of a choice (from 1); a replica or "nobody"; a number, or the
    * lowest and the highest. Absent: every wrong guess.
    */
-  guess: z.optional(z.union([replica.check, z.literal("nobody"), allowedRange.check])),
+  guess: z.optional(z.union([replica.schema, z.literal("nobody"), allowedRange.schema])),
   /** The on-screen evidence against the guess. Accepts the same placeholders as `after`. */
   fact: prose,
   /** The consequence that would follow if the guess were right. */
@@ -213,7 +213,7 @@ const reason = objectCodec({
 });
 
 type Kind = SceneQuestion["kind"];
-type GuessFile = z.output<typeof reason.check>["guess"];
+type GuessFile = z.output<typeof reason.schema>["guess"];
 
 function guessesOf(kind: Kind, guess: GuessFile): NumberRange {
   if (guess === undefined) return allowedRange.read([null, null]);
@@ -230,7 +230,7 @@ function guessFile(kind: Kind, guesses: NumberRange): GuessFile {
 
 function reasonFor(kind: Kind) {
   return defineCodec(
-    reason.check,
+    reason.schema,
     (file): GuessReason => {
       const { guess, ...fields } = reason.read(file);
       return { ...fields, guesses: guessesOf(kind, guess) };
@@ -366,7 +366,7 @@ export const sceneCodec = objectCodec({
     }),
   ),
   /** Opens the shop on students' phones until the next scene. */
-  customers: optionalField(objectCodec({ search: phoneSearch, orders: z.optional(flag) })),
+  customers: optionalField(objectCodec({ search: phoneSearch, orders: z.optional(booleanSchema) })),
   /** An exercise that students do on their phones. */
   turn: optionalField(exercise),
   /** Notes that only the lecturer sees. */
@@ -390,7 +390,7 @@ export const lessonCodec = objectCodec({
   another: z.optional(nonEmptyString),
 });
 
-export type SceneFile = z.output<typeof sceneCodec.check>;
-export type QuestionFile = z.output<typeof questionUnion.check>;
-export type ReasonFile = z.output<typeof reason.check>;
-export type MeasureFile = z.output<typeof measure.check>;
+export type SceneFile = z.output<typeof sceneCodec.schema>;
+export type QuestionFile = z.output<typeof questionUnion.schema>;
+export type ReasonFile = z.output<typeof reason.schema>;
+export type MeasureFile = z.output<typeof measure.schema>;

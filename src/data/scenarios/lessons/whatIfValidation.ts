@@ -1,5 +1,5 @@
 /** Validates a lesson's what-if block (`drag`) for every combination of its values. */
-import { type ActionFile, actionCodec as actionForm } from "../actions/actionSchema.ts";
+import { actionCodec as actionForm, type EncodedAction } from "../actions/actionSchema.ts";
 import {
   findFirstProblem,
   type JsonPath,
@@ -73,11 +73,11 @@ function unusedProblem(
 }
 
 function filledProblem(
-  check: (path: JsonPath, action: ActionFile) => Problem,
+  check: (path: JsonPath, action: EncodedAction) => Problem,
   path: JsonPath,
   substitutedAction: unknown,
 ): Problem {
-  const parsed = actionForm.check.safeParse(substitutedAction);
+  const parsed = actionForm.schema.safeParse(substitutedAction);
   if (!parsed.success) {
     const problem = problemFromZodIssues(substitutedAction, parsed.error.issues);
     return { ...problem, path: [...path, ...problem.path] };
@@ -91,7 +91,7 @@ function filledProblem(
 
 /** Returns the first problem. `check` validates a single action. */
 export function validateWhatIf(
-  check: (path: JsonPath, action: ActionFile) => Problem,
+  check: (path: JsonPath, action: EncodedAction) => Problem,
   path: JsonPath,
   whatIf: WhatIfFile,
 ): Problem {

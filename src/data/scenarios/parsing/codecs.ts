@@ -7,74 +7,74 @@ import { assertDefined } from "../../../base/assert.ts";
 import { ALIASES, type AliasedName, findAliasesAmong, type OldSpelling } from "./aliases.ts";
 import { listSchema, strictRecord } from "./validators.ts";
 
-type Check = z.core.$ZodType;
+type ZodSchema = z.core.$ZodType;
 
 /**
  * Converts between file and model values. `Writable` is wider than `Model` if the codec can encode more than it
  * decodes.
  */
-export interface Codec<Schema extends Check = Check, Model = unknown, Writable = Model> {
-  readonly check: Schema;
-  read(file: z.output<Schema>): Model;
+export interface Codec<Schema extends ZodSchema = ZodSchema, Model = unknown, Writable = Model> {
+  readonly schema: Schema;
+  read(encoded: z.output<Schema>): Model;
   write(model: Writable): z.output<Schema>;
 }
 
 /** A codec, or a plain validator for a value that needs no conversion. */
-export type Part = Check | Codec;
-export type CodecShape = Readonly<Record<string, Part>>;
+export type FieldCodec = ZodSchema | Codec;
+export type CodecShape = Readonly<Record<string, FieldCodec>>;
 
-type CheckOf<Type> = Type extends { readonly check: infer Schema extends Check }
+type SchemaOf<Type> = Type extends { readonly schema: infer Schema extends ZodSchema }
   ? Schema
-  : Type extends Check
+  : Type extends ZodSchema
     ? Type
     : never;
 /** The type of a value in a file. */
-export type Encoded<Type> = z.output<CheckOf<Type>>;
+export type Encoded<Type> = z.output<SchemaOf<Type>>;
 /** The type of a value in a run, after it was read from a file. */
-export type Decoded<Type> = Type extends { read(file: never): infer Model } ? Model : z.output<Type>;
+export type Decoded<Type> = Type extends { read(encoded: never): infer Model } ? Model : z.output<Type>;
 /** The type of a value in a run, before it is written to a file. */
-type WrittenOf<Type> = Type extends { write(model: infer Writable): unknown } ? Writable : z.output<Type>;
+type Encodable<Type> = Type extends { write(model: infer Writable): unknown } ? Writable : z.output<Type>;
 
 type NameOf<Key, Type> = Type extends { readonly as: infer Name extends string } ? Name : Key;
-type Missing<Type> = { [Key in keyof Type]: undefined extends Type[Key] ? Key : never }[keyof Type];
+type OptionalKeys<Type> = { [Key in keyof Type]: undefined extends Type[Key] ? Key : never }[keyof Type];
 type Flat<Type> = { readonly [Key in keyof Type]: Type[Key] };
 type WithoutUndefined<Type> = Flat<
-  Omit<Type, Missing<Type>> & { [Key in Missing<Type>]?: Exclude<Type[Key], undefined> }
+  Omit<Type, OptionalKeys<Type>> & { [Key in OptionalKeys<Type>]?: Exclude<Type[Key], undefined> }
 >;
-type WithOptionalKeys<Type> = Flat<Omit<Type, Missing<Type>> & { [Key in Missing<Type>]?: Type[Key] }>;
+type WithOptionalKeys<Type> = Flat<Omit<Type, OptionalKeys<Type>> & { [Key in OptionalKeys<Type>]?: Type[Key] }>;
 
 type ObjectCodec<Type extends CodecShape> = Codec<
-  z.ZodMiniObject<{ -readonly [Key in keyof Type]: CheckOf<Type[Key]> }, z.core.$strict>,
+  z.ZodMiniObject<{ -readonly [Key in keyof Type]: SchemaOf<Type[Key]> }, z.core.$strict>,
   WithoutUndefined<{ [Key in keyof Type as NameOf<Key, Type[Key]>]: Decoded<Type[Key]> }>,
-  WithOptionalKeys<{ [Key in keyof Type as NameOf<Key, Type[Key]>]: WrittenOf<Type[Key]> }>
+  WithOptionalKeys<{ [Key in keyof Type as NameOf<Key, Type[Key]>]: Encodable<Type[Key]> }>
 >;
 
-export function defineCodec<Schema extends Check, Model>(
-  check: Schema,
-  read: (file: z.output<Schema>) => Model,
+export function defineCodec<Schema extends ZodSchema, Model>(
+  schema: Schema,
+  read: (encoded: z.output<Schema>) => Model,
   write: (model: Model) => z.output<Schema>,
 ): Codec<Schema, Model> {
-  return { check, read, write };
+  return { schema, read, write };
 }
 
-function toCodec(part: Part): Codec {
-  return "read" in part ? part : { check: part, read: (file) => file, write: (model) => model };
+function toCodec(part: FieldCodec): Codec {
+  return "read" in part ? part : { schema: part, read: (encoded) => encoded, write: (model) => model };
 }
 
 /** A field that is called `name` in the model. */
-export function renamedField<Name extends string, Type extends Part>(name: Name, part: Type) {
-  return { ...(toCodec(part) as Codec<CheckOf<Type>, Decoded<Type>, WrittenOf<Type>>), as: name };
+export function renamedField<Name extends string, Type extends FieldCodec>(name: Name, part: Type) {
+  return { ...(toCodec(part) as Codec<SchemaOf<Type>, Decoded<Type>, Encodable<Type>>), as: name };
 }
 
 /** Composes a conversion with `innerCodec`: `read` runs after decoding, and `write` before encoding. */
-export function mapCodec<Schema extends Check, Inner, InnerWritable, Model>(
+export function mapCodec<Schema extends ZodSchema, Inner, InnerWritable, Model>(
   innerCodec: Codec<Schema, Inner, InnerWritable>,
   read: (inner: Inner) => Model,
   write: (model: Model) => InnerWritable,
 ): Codec<Schema, Model> {
   return defineCodec(
-    innerCodec.check,
-    (file) => read(innerCodec.read(file)),
+    innerCodec.schema,
+    (encoded) => read(innerCodec.read(encoded)),
     (model) => innerCodec.write(write(model)),
   );
 }
@@ -82,29 +82,29 @@ export function mapCodec<Schema extends Check, Inner, InnerWritable, Model>(
 /** Adds validators for the file value. */
 export function withChecks<Type extends Codec<z.ZodMiniType>>(
   innerCodec: Type,
-  ...checks: Parameters<Type["check"]["check"]>
+  ...checks: Parameters<Type["schema"]["check"]>
 ): Type {
-  return { ...innerCodec, check: innerCodec.check.check(...checks) };
+  return { ...innerCodec, schema: innerCodec.schema.check(...checks) };
 }
 
-export function optionalField<Type extends Part>(
+export function optionalField<Type extends FieldCodec>(
   part: Type,
-): Codec<z.ZodMiniOptional<CheckOf<Type>>, Decoded<Type> | undefined, WrittenOf<Type> | undefined> {
-  const { check, read, write } = toCodec(part);
+): Codec<z.ZodMiniOptional<SchemaOf<Type>>, Decoded<Type> | undefined, Encodable<Type> | undefined> {
+  const { schema, read, write } = toCodec(part);
   const unlessMissing = (convert: (value: unknown) => unknown) => (value: unknown) =>
     value === undefined ? undefined : convert(value);
-  return defineCodec(z.optional(check), unlessMissing(read), unlessMissing(write)) as Codec<never, never>;
+  return defineCodec(z.optional(schema), unlessMissing(read), unlessMissing(write)) as Codec<never, never>;
 }
 
 /** An optional field that defaults to `defaultValue`. The default is omitted when encoding. */
-export function withDefault<Type extends Part>(
+export function withDefault<Type extends FieldCodec>(
   part: Type,
   defaultValue: Decoded<Type>,
-): Codec<z.ZodMiniOptional<CheckOf<Type>>, Decoded<Type>, WrittenOf<Type>> {
-  const { check, read, write } = toCodec(part);
+): Codec<z.ZodMiniOptional<SchemaOf<Type>>, Decoded<Type>, Encodable<Type>> {
+  const { schema, read, write } = toCodec(part);
   return defineCodec(
-    z.optional(check),
-    (file) => (file === undefined ? defaultValue : read(file)),
+    z.optional(schema),
+    (encoded) => (encoded === undefined ? defaultValue : read(encoded)),
     (model) => (model === defaultValue ? undefined : write(model)),
   ) as Codec<never, never>;
 }
@@ -115,24 +115,24 @@ export function deprecatedSpellingOf(name: AliasedName) {
 }
 
 type AliasedField<Name extends AliasedName, Type> = Codec<
-  z.ZodMiniOptional<CheckOf<Type>>,
+  z.ZodMiniOptional<SchemaOf<Type>>,
   Decoded<Type>,
-  WrittenOf<Type>
+  Encodable<Type>
 > & {
   readonly as: OldSpelling<Name>;
 };
 
 /** The two spellings of a field, to spread into the shape of an {@link objectCodec}. A file may use only one. */
-export function aliasedField<Name extends AliasedName, Type extends Part>(
+export function aliasedField<Name extends AliasedName, Type extends FieldCodec>(
   name: Name,
   part: Type,
 ): Record<Name | OldSpelling<Name>, AliasedField<Name, Type>> {
   const { oldName } = ALIASES[name];
   const field = renamedField(oldName, optionalField(part));
-  const isRequired = !(toCodec(part).check instanceof z.ZodMiniOptional);
+  const isRequired = !(toCodec(part).schema instanceof z.ZodMiniOptional);
   return {
     [name]: { ...toCodec(part), ...field, write: () => undefined, isRequired },
-    [oldName]: { ...field, check: field.check.check(deprecatedSpellingOf(name)) },
+    [oldName]: { ...field, schema: field.schema.check(deprecatedSpellingOf(name)) },
   } as Record<string, unknown> as Record<string, never>;
 }
 
@@ -157,14 +157,14 @@ function spellingChecks(shape: CodecShape) {
   return [check, z.meta({ allOf })];
 }
 
-export function listCodec<Type extends Part>(
+export function listCodec<Type extends FieldCodec>(
   part: Type,
   atLeast = 0,
-): Codec<z.ZodMiniArray<CheckOf<Type>>, readonly Decoded<Type>[], readonly WrittenOf<Type>[]> {
-  const { check, read, write } = toCodec(part);
+): Codec<z.ZodMiniArray<SchemaOf<Type>>, readonly Decoded<Type>[], readonly Encodable<Type>[]> {
+  const { schema, read, write } = toCodec(part);
   return defineCodec(
-    listSchema(check, atLeast),
-    (file) => file.map(read),
+    listSchema(schema, atLeast),
+    (encoded) => encoded.map(read),
     (model) => model.map(write),
   ) as Codec<never, never>;
 }
@@ -175,23 +175,23 @@ export function objectCodec<Type extends CodecShape>(shape: Type, typeMessage?: 
     const name = "as" in part && typeof part.as === "string" ? part.as : key;
     return { key, name, ...toCodec(part) };
   });
-  const read = (file: Readonly<Record<string, unknown>>) => {
+  const read = (encoded: Readonly<Record<string, unknown>>) => {
     const model: Record<string, unknown> = {};
     for (const part of parts) {
-      const value = part.read(file[part.key]);
+      const value = part.read(encoded[part.key]);
       if (value !== undefined) model[part.name] = value;
     }
     return model;
   };
   const write = (model: Readonly<Record<string, unknown>>) => {
-    const file: Record<string, unknown> = {};
+    const encoded: Record<string, unknown> = {};
     for (const part of parts) {
       const value = part.write(model[part.name]);
-      if (value !== undefined) file[part.key] = value;
+      if (value !== undefined) encoded[part.key] = value;
     }
-    return file;
+    return encoded;
   };
-  const record = strictRecord(Object.fromEntries(parts.map((part) => [part.key, part.check])), typeMessage);
+  const record = strictRecord(Object.fromEntries(parts.map((part) => [part.key, part.schema])), typeMessage);
   const checks = spellingChecks(shape);
   const check = checks.length === 0 ? record : record.check(...checks);
   return defineCodec(check, read, write) as Codec<never, never>;
@@ -200,23 +200,25 @@ export function objectCodec<Type extends CodecShape>(shape: Type, typeMessage?: 
 /** A discriminated union. The discriminator is called `key` in the file and `name` in the model. */
 export function unionCodec<const Type extends readonly Codec[]>(
   key: string,
-  forms: Type,
+  variants: Type,
   name = key,
 ): Codec<
-  z.ZodMiniDiscriminatedUnion<{ [At in keyof Type]: CheckOf<Type[At]> }>,
+  z.ZodMiniDiscriminatedUnion<{ [At in keyof Type]: SchemaOf<Type[At]> }>,
   Decoded<Type[number]>,
-  WrittenOf<Type[number]>
+  Encodable<Type[number]>
 > {
-  const wordOf = ({ check }: Codec): unknown =>
-    (check as z.ZodMiniObject<Record<string, z.ZodMiniLiteral>>).shape[key]?.def.values[0];
-  const byWord = new Map(forms.map((form) => [wordOf(form), form]));
-  const formOfKind = (value: Readonly<Record<string, never>>, tagKey: string): Codec =>
-    assertDefined(byWord.get(value[tagKey]), key);
-  const [firstCheck, ...otherChecks] = forms.map(({ check: formCheck }) => formCheck as z.core.$ZodTypeDiscriminable);
-  const check = z.discriminatedUnion(key, [assertDefined(firstCheck, key), ...otherChecks]);
-  const read = (file: never) => formOfKind(file, key).read(file);
-  const write = (model: never) => formOfKind(model, name).write(model);
-  return { check, read, write } as Codec<never, never>;
+  const tagOf = ({ schema }: Codec): unknown =>
+    (schema as z.ZodMiniObject<Record<string, z.ZodMiniLiteral>>).shape[key]?.def.values[0];
+  const variantByTag = new Map(variants.map((variant) => [tagOf(variant), variant]));
+  const variantFor = (value: Readonly<Record<string, never>>, tagKey: string): Codec =>
+    assertDefined(variantByTag.get(value[tagKey]), key);
+  const [firstSchema, ...otherSchemas] = variants.map(
+    ({ schema: variantSchema }) => variantSchema as z.core.$ZodTypeDiscriminable,
+  );
+  const schema = z.discriminatedUnion(key, [assertDefined(firstSchema, key), ...otherSchemas]);
+  const read = (encoded: never) => variantFor(encoded, key).read(encoded);
+  const write = (model: never) => variantFor(model, name).write(model);
+  return { schema, read, write } as Codec<never, never>;
 }
 
 /** The fields of `options` whose values differ from those in `defaults`. */

@@ -57,7 +57,7 @@ export const nonEmptyString = z
 /** A text that may be empty. */
 export const text = z.string({ error: orMissing("must be a string") });
 
-export const flag = z.boolean({ error: orMissing("must be true or false") });
+export const booleanSchema = z.boolean({ error: orMissing("must be true or false") });
 
 /** A check for one of the words in `choices`. */
 export function oneOf<const Choices extends readonly [string, ...string[]]>(choices: Choices) {

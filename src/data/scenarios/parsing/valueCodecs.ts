@@ -62,7 +62,7 @@ export const offsetCodec = defineCodec(timeText(offsetProblem), parseDuration, s
 /** A shortest and a longest duration. */
 export const durationRangeCodec = defineCodec(
   z
-    .tuple([durationCodec.check, durationCodec.check], {
+    .tuple([durationCodec.schema, durationCodec.schema], {
       error: orMissing('must be two durations, such as ["150ms", "300ms"]'),
     })
     .check(
@@ -112,7 +112,7 @@ export const client = defineCodec(
 function pairCodec<Id>(idCodec: ReturnType<typeof defineCodec<z.ZodMiniString<string>, Id>>, expected: string) {
   return defineCodec(
     z
-      .tuple([idCodec.check, idCodec.check], { error: orMissing(`must be ${expected}`) })
+      .tuple([idCodec.schema, idCodec.schema], { error: orMissing(`must be ${expected}`) })
       .check(z.refine(([first, second]) => first !== second, `must be ${expected}`)),
     ([first, second]): readonly [Id, Id] => [idCodec.read(first), idCodec.read(second)],
     ([first, second]): [string, string] => [idCodec.write(first), idCodec.write(second)],

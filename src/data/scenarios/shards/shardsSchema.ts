@@ -17,7 +17,7 @@ import { serializeDuration } from "../../formats/duration.ts";
 import { collectNeutralOptions, durationOption, option } from "../config/optionFields.ts";
 import { spellingIn } from "../parsing/aliases.ts";
 import { aliasedField, defineCodec, objectCodec } from "../parsing/codecs.ts";
-import { flag, integerWithin, listSchema, oneOf, orMissing } from "../parsing/validators.ts";
+import { booleanSchema, integerWithin, listSchema, oneOf, orMissing } from "../parsing/validators.ts";
 import { durationCodec, machine } from "../parsing/valueCodecs.ts";
 import { findFirstProblem, problemAt, type ScenarioProblem } from "../validation/scenarioProblem.ts";
 import { findFeatureProblem, type ScenarioShape } from "../validation/unsupportedFeatures.ts";
@@ -25,7 +25,7 @@ import { findFeatureProblem, type ScenarioShape } from "../validation/unsupporte
 export const ROUTINGS = ["nearest", "random", "leastBusy", "next"] as const satisfies readonly Routing[];
 
 const zones = defineCodec(
-  z.union([z.record(z.string(), listSchema(machine.check, 1)), integerWithin(1, 50)], {
+  z.union([z.record(z.string(), listSchema(machine.schema, 1)), integerWithin(1, 50)], {
     error: orMissing('must be a number of zones or a list of machines for each zone, such as { "a": ["m1", "m2"] }'),
   }),
   (file): number | readonly MachineZone[] =>
@@ -40,7 +40,7 @@ const zones = defineCodec(
 
 const OMIT_AFTER_RANGE = {
   ...LIMITS.delay,
-  tooLong: `must be at most ${serializeDuration(LIMITS.delay.max)}. Use "0s" for never.`,
+  tooLongMessage: `must be at most ${serializeDuration(LIMITS.delay.max)}. Use "0s" for never.`,
 };
 
 export const shardsShape = {
@@ -61,7 +61,7 @@ export const shardsShape = {
     ifOmitted: "all shards",
     description: "With `nearness`, how many shards a search queries. It chooses those with the nearest centres.",
   }),
-  evenLoad: option(flag, {
+  evenLoad: option(booleanSchema, {
     default: false,
     description:
       "Sends the workload's writes to the shards in turn, and within each shard from every client in turn. A shard that would start with fewer than 10 items gets copies, with ids such as `p-235~C1`. The [failover drill](../guides/failover-drill.md) sets it.",
@@ -78,7 +78,7 @@ export const shardsShape = {
     default: DEFAULT_SHARDS.routing,
     description: "Which replica of a shard a client queries.",
   }),
-  partialAnswers: option(flag, {
+  partialAnswers: option(booleanSchema, {
     default: DEFAULT_SHARDS.partialAnswers,
     description: "Whether a search returns the other shards' results when a shard does not answer.",
   }),
@@ -113,7 +113,7 @@ export const shardsCodec = objectCodec(shardsShape);
 
 export const NEUTRAL_SHARD_OPTIONS = collectNeutralOptions(shardsShape);
 
-export type ShardsFile = z.output<typeof shardsCodec.check>;
+export type ShardsFile = z.output<typeof shardsCodec.schema>;
 
 export function buildShardsConfig(shardOptions: ShardsFile): ShardsConfig {
   const { onJoin = "rebuild", zones: layout, ...options } = shardsCodec.read(shardOptions);

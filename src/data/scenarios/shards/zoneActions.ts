@@ -5,7 +5,7 @@ import type { ZoneCondition } from "../../../model/protocol/commands.ts";
 import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
 import { machineName, type ShardsConfig, zoneOf } from "../../../model/protocol/shards/shards.ts";
 import { parseDuration } from "../../formats/duration.ts";
-import { type ActionFile, actionTimingCodec } from "../actions/actionSchema.ts";
+import { actionTimingCodec, type EncodedAction } from "../actions/actionSchema.ts";
 
 interface Possibility {
   /** What the run still has to check when the action is due. */
@@ -24,7 +24,7 @@ interface Candidate extends Possibility {
 export type ZoneCandidates = ReadonlyMap<string, readonly Candidate[]>;
 
 interface ExpandedAction extends Possibility {
-  readonly file: ActionFile;
+  readonly file: EncodedAction;
 }
 
 const CERTAIN: Possibility = { conditions: [], since: ZERO };
@@ -65,7 +65,7 @@ export function listZoneCandidates(
 }
 
 /** What an action on a zone does to a controller in that zone. Faults of disks, clocks and processors spare it. */
-function expandForController(file: ActionFile, member: number | undefined): readonly ExpandedAction[] {
+function expandForController(file: EncodedAction, member: number | undefined): readonly ExpandedAction[] {
   if (file.do !== "crash" && file.do !== "restart" && file.do !== "pause" && file.do !== "resume") return [];
   const timing = actionTimingCodec.read(file);
   const pauseLength = file.do === "pause" && file.lasts !== undefined ? parseDuration(file.lasts) : undefined;
@@ -80,7 +80,7 @@ function expandForController(file: ActionFile, member: number | undefined): read
 }
 
 /** One action for each machine or link that `file` can affect. The machines of an isolated zone stay connected. */
-export function expandZones(file: ActionFile, zones: ZoneCandidates): readonly ExpandedAction[] {
+export function expandZones(file: EncodedAction, zones: ZoneCandidates): readonly ExpandedAction[] {
   const lookUp = (name: string): readonly Candidate[] =>
     // A member has the links of its zone's machines, so an action on links need not name it.
     zones.get(name)?.filter(({ member }) => member === undefined) ?? [{ name, ...CERTAIN }];

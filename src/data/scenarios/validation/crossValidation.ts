@@ -5,9 +5,9 @@ import { supports } from "../../../model/protocol/config/features.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { machineName } from "../../../model/protocol/shards/shards.ts";
 import { parseDuration, serializeDuration } from "../../formats/duration.ts";
-import type { ActionFile } from "../actions/actionSchema.ts";
+import type { EncodedAction } from "../actions/actionSchema.ts";
 import { timingProblem, validateAction } from "../actions/actionValidation.ts";
-import { highestReplica } from "../actions/addedReplicas.ts";
+import { findReplicaBounds } from "../actions/addedReplicas.ts";
 import { clientCountOf, defaultQuorum, replicaCountOf } from "../config/defaults.ts";
 import { findRangeProblem } from "../config/optionFields.ts";
 import { OPTION_SECTIONS } from "../config/optionSections.ts";
@@ -153,16 +153,17 @@ export function crossValidateScenario(file: ScenarioFile): Problem {
       ? topology
       : { ...topology, machines: highestMachineNumber(file, file.shards), regions: zones };
   // A self-healing cluster creates replicas with new numbers by itself.
-  const highest = highestReplica(
+  const highest = findReplicaBounds(
     file.shards?.healAfter === undefined ? topology.replicas : MAX_REPLICAS,
     file.actions ?? [],
   );
   const largestTopology = { ...machineTopology, replicas: highest.ever };
-  const topologyFor = (action: ActionFile): Topology => ({
+  const topologyFor = (action: EncodedAction): Topology => ({
     ...(action.shard === undefined ? machineTopology : topology),
     replicas: action.do === "addReplica" || action.do === "setMembers" ? highest.before(action) : highest.at(action),
   });
-  const actionProblem = (path: JsonPath, action: ActionFile) => validateAction(file, topologyFor(action), path, action);
+  const actionProblem = (path: JsonPath, action: EncodedAction) =>
+    validateAction(file, topologyFor(action), path, action);
   const sharded = file.shards && {
     shards: buildShardsConfig(file.shards).count,
     machines: highestMachineNumber(file, file.shards),

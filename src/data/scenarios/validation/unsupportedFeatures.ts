@@ -4,7 +4,7 @@ import type { Command, SelectorCommand } from "../../../model/protocol/commands.
 import { featureOfCommand, featureOfKind } from "../../../model/protocol/config/commandFeatures.ts";
 import { DEFAULT_CLUSTER } from "../../../model/protocol/config/defaults.ts";
 import type { FeatureGap } from "../../../model/protocol/config/features.ts";
-import { type ClusterShape, findFeatureGap, findShardingGap } from "../../../model/protocol/config/features.ts";
+import { type ClusterShape, findFeatureGap, findShardingConflict } from "../../../model/protocol/config/features.ts";
 import type { Feature } from "../../../model/protocol/config/featureTable.ts";
 import { mode } from "../parsing/valueCodecs.ts";
 import { type JsonPath, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
@@ -98,6 +98,6 @@ export function explainUnsupportedStep(step: Command | SelectorCommand, config: 
 export function explainUnsupportedVerb(verb: string, file: ScenarioShape): string | undefined {
   const kind = verb === "setMembers" ? "changeMembers" : verb;
   const feature = featureOfKind(kind);
-  const gap = feature && file.shards && findShardingGap(feature, shapeOfScenario(file));
+  const gap = feature && file.shards && findShardingConflict(feature, shapeOfScenario(file));
   return gap && describeGap(kind, gap);
 }

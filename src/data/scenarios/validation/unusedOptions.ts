@@ -76,7 +76,7 @@ const FIELDS = Object.values(OPTION_SECTIONS).flatMap(listOptionFields);
 
 /** Conditions by name, for sections and actions alike. A warning gives the first one that is never met. */
 const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition])[] = [
-  ...FIELDS.flatMap(([name, { facts }]) => (facts.precondition ? [[name, facts.precondition] as const] : [])),
+  ...FIELDS.flatMap(([name, { metadata }]) => (metadata.precondition ? [[name, metadata.precondition] as const] : [])),
   [
     "writeQuorum",
     {
@@ -190,7 +190,9 @@ const OFF_VALUES: Readonly<Record<string, unknown>> = {
   hedgeAfter: "0s",
   minInSync: 1,
   quorumOf: "all",
-  ...Object.fromEntries(FIELDS.flatMap(([name, { facts }]) => ("neutral" in facts ? [[name, facts.neutral]] : []))),
+  ...Object.fromEntries(
+    FIELDS.flatMap(([name, { metadata }]) => ("neutral" in metadata ? [[name, metadata.neutral]] : [])),
+  ),
 };
 
 /** A configuration, and the time at which the next one replaces it. */

@@ -27,16 +27,16 @@ interface CompiledCommands {
 }
 
 /** The smallest shard that still has a majority after it loses a replica. */
-const MIN_REPLICAS_TO_HEAL = 3;
+const MIN_REPLICAS_TO_REPAIR = 3;
 
-function warnAboutHealing({ cluster, shards }: RunConfig): readonly string[] {
+function warnAboutRepair({ cluster, shards }: RunConfig): readonly string[] {
   if (shards?.healAfter === undefined) return [];
   const unsupportedReason = whyUnsupported("healing", { cluster, shards });
-  const lacksMajority = electsLeader(cluster) && cluster.replicaCount < MIN_REPLICAS_TO_HEAL;
+  const lacksMajority = electsLeader(cluster) && cluster.replicaCount < MIN_REPLICAS_TO_REPAIR;
   if (unsupportedReason === undefined && !lacksMajority) return [];
   const reason =
     unsupportedReason === undefined
-      ? `A majority must agree to replace a replica, and a shard that loses 1 of ${cluster.replicaCount} has no majority. Set "cluster.replicas" to ${MIN_REPLICAS_TO_HEAL} or more.`
+      ? `A majority must agree to replace a replica, and a shard that loses 1 of ${cluster.replicaCount} has no majority. Set "cluster.replicas" to ${MIN_REPLICAS_TO_REPAIR} or more.`
       : `${unsupportedReason} Use a mode with a leader, or remove this option.`;
   return [formatScenarioProblem(problemAt(["shards", "healAfter"], `has no effect. ${reason}`))];
 }
@@ -128,7 +128,7 @@ export function scenarioWarnings(file: ScenarioFile, compiled: CompiledCommands)
     ? []
     : [
         ...warnAboutUnusedOptions(file, compiled.config, compiled.commands, isInteractive),
-        ...warnAboutHealing(compiled.config),
+        ...warnAboutRepair(compiled.config),
         ...warnAboutFreeScans(compiled),
         ...warnAboutFutureRestores(file),
         ...warnAboutUnknownRetries(compiled),

@@ -176,7 +176,7 @@ export class BackupRecorder {
     return {
       at: state.now,
       category,
-      replicas: state.members.map((member) => ({ replicaId: member.id, items: countCategoryAt(member, category) })),
+      replicas: state.replicas.map((replica) => ({ replicaId: replica.id, items: countCategoryAt(replica, category) })),
       deletion: deletion && { at: deletion.at, count: deletion.count },
       restore: this.#restore,
       clusterRestores: this.#clusterRestores.map(({ counts, deletedCategory = defaultCategory, ...times }) => ({

@@ -16,7 +16,7 @@ import { micros } from "../../../base/units.ts";
 import { isBulkDelete } from "../../cluster/bulkDelete.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ClientEvent } from "../../protocol/events/events.ts";
-import { entryAt, logEnd, versionOf } from "../../replica/log.ts";
+import { entryAt, lastLogVersion, versionOf } from "../../replica/log.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import {
   beginRestoredEpoch,
@@ -83,9 +83,9 @@ export function tallyEntries({ groups }: DiscardedWrites, ids: RangeSet): WriteT
 export function findAcknowledgedId(
   ids: EntryIds,
   { requestId, version, latency }: Acknowledgement,
-  { members, now }: ClusterView,
+  { replicas, now }: ClusterView,
 ): number | undefined {
-  for (const { disk } of members) {
+  for (const { disk } of replicas) {
     const entry = entryAt(disk, version.logIndex);
     if (entry?.requestId === requestId && entry.term === version.term)
       return findEntryId(ids, version, entry.appendedAt);
@@ -135,11 +135,11 @@ function recordLosses(writes: DiscardedWrites, survivors: RangeSet): WriteTally 
 export function recheckDisks(
   writes: DiscardedWrites,
   { orphaned }: GroundTruth,
-  { members, now, backups }: ClusterView,
+  { replicas, now, backups }: ClusterView,
 ): WriteTally {
   if (backups === undefined) return NO_WRITES;
-  const stored = uniteRanges(members.map(({ disk }) => listIdsInLog(writes.ids, disk, now)));
-  if (backups.restores > 0) writes.recovered = intersectRanges(writes.lost, stored);
+  const stored = uniteRanges(replicas.map(({ disk }) => listIdsInLog(writes.ids, disk, now)));
+  if (backups.restoreCount > 0) writes.recovered = intersectRanges(writes.lost, stored);
   const inFlight = orphaned.flatMap((entry) => findEntryId(writes.ids, entry, entry.appendedAt) ?? []);
   return recordLosses(writes, uniteRanges([stored, ...inFlight.map((id) => [{ first: id, last: id }])]));
 }
@@ -148,10 +148,10 @@ export function recheckDisks(
 function listSurvivors({ ids }: DiscardedWrites, truth: GroundTruth, cluster: ClusterView): RangeSet {
   const canSurvive = createSurvivalTest(cluster, truth);
   return uniteRanges(
-    cluster.members.map(({ disk: { snapshot, entries } }) => {
+    cluster.replicas.map(({ disk: { snapshot, entries } }) => {
       const length = entries.findLastIndex((entry) => canSurvive(versionOf(entry))) + 1;
       const log = { snapshot, entries: entries.slice(0, length) };
-      return canSurvive(logEnd(log)) ? listIdsInLog(ids, log, cluster.now) : [];
+      return canSurvive(lastLogVersion(log)) ? listIdsInLog(ids, log, cluster.now) : [];
     }),
   );
 }

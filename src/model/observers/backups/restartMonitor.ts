@@ -2,7 +2,7 @@
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { RestoreSource } from "../../cluster/world.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
-import { logEnd } from "../../replica/log.ts";
+import { lastLogVersion } from "../../replica/log.ts";
 import { modelOf } from "../../vector/embeddingModels.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import { restartVerdicts, type Verdicts } from "../guarantees/activeGuarantees.ts";
@@ -35,7 +35,10 @@ export function restartMonitor(
   recordRestoreOutcomes(monitor.receipts, discarded);
   // The new log continues the restored part of the old log, just as a new leader's log would.
   lineage.forget(snapshot.lastIncludedTerm);
-  lineage.recordElection(snapshot.lastIncludedTerm, logEnd({ snapshot: backup.snapshot, entries: replayedEntries }));
+  lineage.recordElection(
+    snapshot.lastIncludedTerm,
+    lastLogVersion({ snapshot: backup.snapshot, entries: replayedEntries }),
+  );
   // Caches of search results are keyed by the truth object, so a new object also resets them.
   const isMixed = snapshot.items.some(({ embedding }) => modelOf(embedding) === 2);
   monitor.truth = { ...createGroundTruth(cluster.config.cluster, snapshot), lineage, isMixed };

@@ -13,7 +13,7 @@ import { pingRoundDuration } from "../../cluster/controller.ts";
 import { readControllerFacts } from "../../cluster/controllerFacts.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import { listRunningReplicas } from "../../cluster/quorumHealth.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import { isDisconnected } from "../../network/network.ts";
 import { minimumInSync } from "../../protocol/config/effectiveConfig.ts";
 import type { ControllerConfig } from "../../protocol/controller/controller.ts";
@@ -37,13 +37,13 @@ export class ControllerChecks {
   private readonly config: ControllerConfig;
   private readonly leases = new LeaseSafety();
   /** The health history's change counter and the controller's links, as they have been since `undisturbedSince`. */
-  private changesSeen = 0;
-  private linksSeen = "";
+  private lastChangeCount = 0;
+  private lastLinkKey = "";
   private undisturbedSince = ZERO;
   /** The last time at which the appointed leader committed or had nothing to commit, or progress was impossible. */
   private stalledSince = ZERO;
   /** Like `stalledSince`, but without the times at which progress was impossible. */
-  private progressAt = ZERO;
+  private lastProgressAt = ZERO;
   private commitIndex = 0;
   private nextCheckAt = ZERO;
 
@@ -53,19 +53,19 @@ export class ControllerChecks {
   }
 
   /** Call this after every command. */
-  recordLinks({ controller, members, network, now }: ClusterView): void {
-    const disconnections = members.map(({ id }) => [
+  recordLinks({ controller, replicas, network, now }: ClusterView): void {
+    const disconnections = replicas.map(({ id }) => [
       isDisconnected(network, id, CONTROLLER),
       isDisconnected(network, CONTROLLER, id),
     ]);
     const links = [controller?.status, ...disconnections].join();
-    if (links !== this.linksSeen) this.undisturbedSince = now;
-    this.linksSeen = links;
+    if (links !== this.lastLinkKey) this.undisturbedSince = now;
+    this.lastLinkKey = links;
   }
 
   observeStep(
     cluster: ClusterView,
-    { id, disk }: Member,
+    { id, disk }: ReplicaRecord,
     effects: readonly Effect[],
     observed: ObservedState,
   ): ControllerViolation | undefined {
@@ -74,7 +74,7 @@ export class ControllerChecks {
     if (observed.role === "leader" && observed.currentTerm === controller?.assignment.term) {
       if (observed.commitIndex > this.commitIndex || observed.commitIndex >= lastLogIndex(disk)) {
         this.stalledSince = now;
-        this.progressAt = now;
+        this.lastProgressAt = now;
       }
       this.commitIndex = observed.commitIndex;
     }
@@ -100,12 +100,12 @@ export class ControllerChecks {
   isStalled(cluster: ClusterView): boolean {
     const { leader } = assertDefined(cluster.controller, "a controller").assignment;
     const longestPause = cluster.config.cluster.heartbeatInterval + this.health.longestTimeout;
-    return !listRunningReplicas(cluster).includes(leader) || cluster.now - this.progressAt > longestPause;
+    return !listRunningReplicas(cluster).includes(leader) || cluster.now - this.lastProgressAt > longestPause;
   }
 
   private trackHealthChange(now: Micros): void {
-    if (this.changesSeen !== this.health.changes) this.undisturbedSince = now;
-    this.changesSeen = this.health.changes;
+    if (this.lastChangeCount !== this.health.changes) this.undisturbedSince = now;
+    this.lastChangeCount = this.health.changes;
   }
 
   /** The healthy replicas that reach both `id` and the controller; empty unless `id` is one of them. */
@@ -117,7 +117,7 @@ export class ControllerChecks {
   }
 
   private findOverloadExemption(replicas: readonly ReplicaId[], since: Micros): string {
-    return replicas.every((id) => this.health.isOnTime(id, since)) ? "" : OVERLOAD_EXEMPTION;
+    return replicas.every((id) => this.health.hasKeptUpSince(id, since)) ? "" : OVERLOAD_EXEMPTION;
   }
 
   private checkStability(cluster: ClusterView, id: ReplicaId, causeText: string): ControllerViolation | undefined {
@@ -160,9 +160,9 @@ export class ControllerChecks {
     const mustWaitForInSyncShrink = connectedReplicas.some((id) => !reachableReplicas.includes(id));
     const inSyncUpdateDelay = inSyncChanges === undefined ? 0 : 2 * pingInterval;
     const detection = findAppointmentDelay(this.config) + pingRoundDuration(this.config);
-    const timeouts = detection + demoteAfter + inSyncUpdateDelay + (mustWaitForInSyncShrink ? maxLag : 0);
+    const failoverBudget = detection + demoteAfter + inSyncUpdateDelay + (mustWaitForInSyncShrink ? maxLag : 0);
     const since = maxTime(this.stalledSince, this.undisturbedSince);
-    if (now - since < timeouts + PROGRESS_WINDOW_IN_TIMEOUTS * this.health.longestTimeout) return undefined;
+    if (now - since < failoverBudget + PROGRESS_WINDOW_IN_TIMEOUTS * this.health.longestTimeout) return undefined;
     this.stalledSince = now;
     const names = formatList(["The controller", ...reachableReplicas.map(nameOf)]);
     const message = `${names} have been healthy and connected for ${toSeconds(timeBetween(since, now))} s without a leader that could commit.`;

@@ -6,7 +6,7 @@ import { readControllerFacts } from "../../cluster/controllerFacts.ts";
 import { canStoreWrites } from "../../cluster/disk.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import { filterReachable, listRunningReplicas } from "../../cluster/quorumHealth.ts";
-import type { HostedController, Member } from "../../cluster/world.ts";
+import type { HostedController, ReplicaRecord } from "../../cluster/world.ts";
 import { isDisconnected } from "../../network/network.ts";
 import type {
   ControllerConfig,
@@ -46,13 +46,13 @@ function listLeaderCountdowns(
   cluster: ClusterView,
   controller: HostedController,
   facts: ControllerFacts,
-  leader: Member,
+  leader: ReplicaRecord,
 ): readonly Countdown[] {
   const isHeard = facts.connected.includes(leader.id) && !leader.conditions.paused;
   const isCurrentLeader = isHeard && leader.status.currentTerm === controller.assignment.term;
   const reachable = filterReachable(cluster, leader.id, listRunningReplicas(cluster));
   const isStoring = (id: ReplicaId): boolean =>
-    reachable.includes(id) && cluster.members.some((member) => member.id === id && canStoreWrites(member));
+    reachable.includes(id) && cluster.replicas.some((replica) => replica.id === id && canStoreWrites(replica));
   const isStillTrusted = (id: ReplicaId): boolean =>
     !listDown(controller).includes(id) && !isDisconnectInFlight(cluster, id);
   // An idle leader notices that a timeout has ended at its next heartbeat.
@@ -74,23 +74,23 @@ function isAverted(cluster: ClusterView, { assignment }: HostedController, { kin
   const { failsafe, lease } = cluster.config.cluster.controller ?? {};
   if (failsafe !== true || lease === undefined || replicaId !== assignment.leader || kind === "demotion") return false;
   const reachable = filterReachable(cluster, replicaId, listRunningReplicas(cluster));
-  const isLeader = cluster.members.some(({ id, status }) => id === replicaId && status.role === "leader");
+  const isLeader = cluster.replicas.some(({ id, status }) => id === replicaId && status.role === "leader");
   return isLeader && allMembersOf(assignment.members).every((id) => reachable.includes(id));
 }
 
 /** The sticky clients that would not get to `leader`. */
 export function listHeldClients(cluster: ClusterView, leader: ReplicaId | undefined): readonly HeldClient[] {
-  const { clients, members, network, now } = cluster;
+  const { clients, replicas, network, now } = cluster;
   const running = listRunningReplicas(cluster);
   return clients.flatMap(({ id: clientId, believedLeader, reconnect }): readonly HeldClient[] => {
     if (reconnect !== undefined && now < reconnect.at)
       return [{ clientId, replicaId: reconnect.lostReplica, isReconnecting: true }];
-    const member = members.find(({ id }) => id === believedLeader);
+    const replica = replicas.find(({ id }) => id === believedLeader);
     const isUnreachable =
       isDisconnected(network, clientId, believedLeader) || isDisconnected(network, believedLeader, clientId);
     const isRefusing = running.includes(believedLeader)
-      ? member?.status.role !== "leader"
-      : !member?.alive && member?.refusesConnections;
+      ? replica?.status.role !== "leader"
+      : !replica?.alive && replica?.refusesConnections;
     return believedLeader === leader || (isRefusing && !isUnreachable)
       ? []
       : [{ clientId, replicaId: believedLeader, isReconnecting: false }];
@@ -99,13 +99,15 @@ export function listHeldClients(cluster: ClusterView, leader: ReplicaId | undefi
 
 /** Empty in a cluster without a controller. */
 export function buildControllerPart(cluster: ClusterView): { readonly controller?: ControllerFrame } {
-  const { controller, members } = cluster;
+  const { controller, replicas } = cluster;
   const [config, facts] = [cluster.config.cluster.controller, readControllerFacts(cluster)];
   if (controller === undefined || config === undefined || facts === undefined) return {};
   const silences = listSilences(cluster, controller, config);
-  const countdowns = members
-    .flatMap((member) =>
-      member.alive && member.status.role === "leader" ? listLeaderCountdowns(cluster, controller, facts, member) : [],
+  const countdowns = replicas
+    .flatMap((replica) =>
+      replica.alive && replica.status.role === "leader"
+        ? listLeaderCountdowns(cluster, controller, facts, replica)
+        : [],
     )
     .filter((countdown) => !isPreempted(countdown, silences))
     .concat(silences)

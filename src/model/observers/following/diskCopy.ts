@@ -1,7 +1,7 @@
 /** Reads one item from a replica's disk. */
 import type { LogIndex } from "../../../base/ids.ts";
 import type { LogAncestry } from "../../checkers/logAncestry.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import { visibleItems } from "../../leaderless/versionStore.ts";
 import type { DiskChange, LeaderlessDisk, Snapshot } from "../../protocol/replication/log.ts";
 import type { DiskCopy, ItemTrace } from "./itemTrace.ts";
@@ -20,7 +20,11 @@ function readSnapshot({ id, records }: ItemTrace, { items }: Snapshot): VersionR
   return item && resolveItem(records, item);
 }
 
-function readLeaderlessDisk(trace: ItemTrace, { alive, disk }: Member, leaderlessDisk: LeaderlessDisk): DiskCopy {
+function readLeaderlessDisk(
+  trace: ItemTrace,
+  { alive, disk }: ReplicaRecord,
+  leaderlessDisk: LeaderlessDisk,
+): DiskCopy {
   const { id, records } = trace;
   const storedVersions = leaderlessDisk.versions.get(id);
   const siblings = storedVersions?.map((stored) => resolveStored(records, stored)) ?? [];
@@ -38,9 +42,14 @@ function readLeaderlessDisk(trace: ItemTrace, { alive, disk }: Member, leaderles
   };
 }
 
-export function readDiskCopy(trace: ItemTrace, member: Member, lastApplied: LogIndex, lineage: LogAncestry): DiskCopy {
-  const { alive, disk } = member;
-  if (disk.leaderlessDisk !== undefined) return readLeaderlessDisk(trace, member, disk.leaderlessDisk);
+export function readDiskCopy(
+  trace: ItemTrace,
+  replica: ReplicaRecord,
+  lastApplied: LogIndex,
+  lineage: LogAncestry,
+): DiskCopy {
+  const { alive, disk } = replica;
+  if (disk.leaderlessDisk !== undefined) return readLeaderlessDisk(trace, replica, disk.leaderlessDisk);
   const entries = disk.entries
     .filter((entry) => isEntryOf(trace.id, entry))
     .map((entry) => ({ index: entry.index, record: resolveEntry(trace.records, entry) }));

@@ -50,7 +50,7 @@ function findConflict({ replicas }: ItemTrace): readonly VersionRecord[] {
 /** True if a disk has the write or, without a log, a write with a later stamp. */
 function isOnDisk({ state, trace }: FrameContext, { positions }: VersionRecord): boolean {
   const { lineage } = monitorOf(state).truth;
-  return state.members.some(
+  return state.replicas.some(
     ({ id, disk }) =>
       trace.replicas.has(id) && positions.some((position) => hasWrite(lineage, disk, trace.id, position)),
   );
@@ -64,7 +64,7 @@ function findReplacement(context: FrameContext, record: VersionRecord): VersionR
     disks.some(({ visibleRecords }) => visibleRecords.includes(candidate));
   if (conflict.includes(record)) return isShown(record) ? undefined : conflict.find(isShown);
   if (!record.isAcknowledged && !isOnDisk(context, record)) return undefined;
-  const keepsSiblings = state.members.some(({ disk }) => (disk.leaderlessDisk?.rule ?? "lastWrite") !== "lastWrite");
+  const keepsSiblings = state.replicas.some(({ disk }) => (disk.leaderlessDisk?.rule ?? "lastWrite") !== "lastWrite");
   const applied = disks.flatMap(({ visibleRecords, copy }) => (copy.isStopped ? [] : visibleRecords));
   return trace.records
     .filter(

@@ -5,7 +5,7 @@
 import { deepEqual } from "../../../base/equality.ts";
 import { type Address, type ClientId, type LogIndex, type ReplicaId, slotOf } from "../../../base/ids.ts";
 import type { ClusterState } from "../../cluster/state.ts";
-import type { ClientRecord, InFlightMessage, LostMessage, Member } from "../../cluster/world.ts";
+import type { ClientRecord, InFlightMessage, LostMessage, ReplicaRecord } from "../../cluster/world.ts";
 import type { Command } from "../../protocol/commands.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import { FAULTS } from "../../protocol/faults/faultTable.ts";
@@ -53,7 +53,7 @@ export class ItemTracer {
     this.#state = state;
     this.#trace = saved ?? createItemTrace(id);
     if (saved === undefined) {
-      this.#trace.latest = state.members[0]?.disk.snapshot.items.find((item) => item.id === id);
+      this.#trace.latest = state.replicas[0]?.disk.snapshot.items.find((item) => item.id === id);
       this.#readDisks();
     }
     addObserver(state, {
@@ -129,7 +129,7 @@ export class ItemTracer {
     flight: InFlightMessage | undefined,
   ): void {
     const trace = this.read();
-    const [replica, member] = [trace.replicas.get(replicaId), this.#state.members[slotOf(replicaId)]];
+    const [replica, member] = [trace.replicas.get(replicaId), this.#state.replicas[slotOf(replicaId)]];
     if (replica === undefined || member === undefined) return;
     const received = trackDelivery(trace, flight);
     const { lastApplied, role, queueDelay } = observed;
@@ -249,19 +249,19 @@ export class ItemTracer {
     }
   }
 
-  #readDisk(member: Member, lastApplied: LogIndex): DiskCopy {
-    return readDiskCopy(this.#trace, member, lastApplied, monitorOf(this.#state).truth.lineage);
+  #readDisk(replica: ReplicaRecord, lastApplied: LogIndex): DiskCopy {
+    return readDiskCopy(this.#trace, replica, lastApplied, monitorOf(this.#state).truth.lineage);
   }
 
   #readDisks(): void {
     const { replicas } = this.#trace;
-    for (const member of this.#state.members) {
-      const { id, incarnation, status } = member;
+    for (const replica of this.#state.replicas) {
+      const { id, incarnation, status } = replica;
       const existing = replicas.get(id);
       const { lastApplied, unconfirmed } =
         existing?.incarnation === incarnation ? existing : { ...status, unconfirmed: [] };
       if (this.#state.group?.departed.includes(id)) replicas.delete(id);
-      else replicas.set(id, { incarnation, lastApplied, unconfirmed, disk: this.#readDisk(member, lastApplied) });
+      else replicas.set(id, { incarnation, lastApplied, unconfirmed, disk: this.#readDisk(replica, lastApplied) });
     }
   }
 }

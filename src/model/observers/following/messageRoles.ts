@@ -53,7 +53,7 @@ function resolveVersions({ id, records }: ItemTrace, versions: readonly StoredVe
 /** Even without the item, the leader's entries may remove it from a log, and a heartbeat may commit it. */
 function explainAppend(
   trace: ItemTrace,
-  { members }: ClusterView,
+  { replicas }: ClusterView,
   { from, to }: InFlightMessage,
   { entries, leaderCommit, prevLogIndex }: AppendEntries,
 ): Meaning | undefined {
@@ -63,7 +63,7 @@ function explainAppend(
     return { role: "copy", records, needsCommit: itemEntries.some(({ index }) => index > leaderCommit) };
   }
   const follower = findReplicaTrace(trace, to);
-  const log = isReplica(to) ? members[slotOf(to)]?.disk : undefined;
+  const log = isReplica(to) ? replicas[slotOf(to)]?.disk : undefined;
   if (follower === undefined || log === undefined || follower.disk.copy.isStopped) return undefined;
   const conflict = entries.find(({ index, term }) => (termAt(log, index) ?? term) !== term);
   const conflictingWrite = conflict && follower.disk.entries.findLast(({ index }) => index >= conflict.index);

@@ -15,10 +15,10 @@ export interface MessageEvent extends TracedMessage {
   readonly isFirstOfKind: boolean;
 }
 
-function findObstacle({ network, members }: ClusterView, flight: InFlightMessage): ItemMessage["obstacle"] {
+function findObstacle({ network, replicas }: ClusterView, flight: InFlightMessage): ItemMessage["obstacle"] {
   const { from, to } = flight;
   if (network.links.get(linkKey(from, to))?.isDisconnected) return "cut";
-  if (isReplica(to) && members[slotOf(to)]?.alive === false) return "down";
+  if (isReplica(to) && replicas[slotOf(to)]?.alive === false) return "down";
   return "lostAt" in flight ? "dropped" : undefined;
 }
 

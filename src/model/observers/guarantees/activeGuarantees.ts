@@ -19,7 +19,7 @@ import { UnsafeCommits } from "../../checkers/unsafeCommits.ts";
 import { isReallyInSync } from "../../cluster/controllerFacts.ts";
 import { committedMembers, currentClusterConfig, type MembershipState } from "../../cluster/membership.ts";
 import type { ClusterView, DiskLossCause } from "../../cluster/observer.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import type { Command } from "../../protocol/commands.ts";
 import { protocolOf } from "../../protocol/config/clusterTraits.ts";
 import { type ClusterConfig, kindOfCluster, type RunConfig } from "../../protocol/config/config.ts";
@@ -205,7 +205,7 @@ export function withdrawGuarantees(
 export function updateAfterDiskLoss(
   verdicts: Verdicts,
   cluster: ClusterView,
-  { id }: Member,
+  { id }: ReplicaRecord,
   cause: DiskLossCause,
 ): void {
   const name = nameOf(id);
@@ -254,7 +254,7 @@ export function updateAfterDiskLoss(
 
 /** Withdraws guarantees if a whole commit quorum has discarded its logs, because a committed write may then be lost. */
 function withdrawIfTooMany(verdicts: Verdicts, cluster: ClusterView): void {
-  const emptiedNames = cluster.members
+  const emptiedNames = cluster.replicas
     .filter(({ disk }) => disk.quarantinedUntil !== undefined)
     .map(({ id }) => nameOf(id));
   if (emptiedNames.length < replicasToCommit(currentClusterConfig(cluster))) return;
@@ -268,8 +268,8 @@ function withdrawIfTooMany(verdicts: Verdicts, cluster: ClusterView): void {
 
 /** With a controller, a replaced disk is harmless as long as another in-sync replica has the data. */
 function withdrawIfNoneInSync(verdicts: Verdicts, cluster: ClusterView): void {
-  const { controller, members } = cluster;
-  if (controller !== undefined && !members.some((member) => isReallyInSync(controller, member)))
+  const { controller, replicas } = cluster;
+  if (controller !== undefined && !replicas.some((replica) => isReallyInSync(controller, replica)))
     withdrawGuarantees(verdicts, cluster, ["storage"], "the last in-sync replica lost its data");
 }
 
@@ -289,7 +289,7 @@ export function updateAfterAssignment(verdicts: Verdicts, cluster: ClusterView, 
 function withdrawIfLeaseIsStretched(verdicts: Verdicts, cluster: ClusterView): void {
   const { controller } = cluster.config.cluster;
   if (controller === undefined || mayOutlastFailover(controller)) return;
-  const slow = cluster.members.find(({ conditions }) => mayOutlastFailover(controller, conditions.clockDrift));
+  const slow = cluster.replicas.find(({ conditions }) => mayOutlastFailover(controller, conditions.clockDrift));
   if (slow !== undefined)
     withdrawGuarantees(verdicts, cluster, ["clocks"], `${nameOf(slow.id)}'s clock ran too slowly for its lease`);
 }

@@ -58,7 +58,7 @@ function checkAnswer(
         context,
         cluster,
         at,
-        { ...violation, since: violation.askedAt },
+        { ...violation, since: violation.startedAt },
         whyNotDurable(statuses, violation),
       );
     }
@@ -67,7 +67,7 @@ function checkAnswer(
   if (isAnswerAccepted(record)) {
     coverage.exercised.add("NoDirtyReads");
     for (const returnedVersion of versionsIn(reply))
-      readVersions.recordRead({ ...returnedVersion, client, askedAt: at, answeredBy });
+      readVersions.recordRead({ ...returnedVersion, client, startedAt: at, answeredBy });
   }
   if (answer.kind !== "item") return;
   recordAnsweredRead(coverage, sessions.findOpenRead(reply.requestId));
@@ -76,7 +76,7 @@ function checkAnswer(
       context,
       cluster,
       at,
-      { ...violation, since: violation.askedAt },
+      { ...violation, since: violation.startedAt },
       unsafeCommits.whyUnsafe(violation.missedVersion),
     );
   }
@@ -107,7 +107,7 @@ function checkOutcome(
       const { operation, version } = event;
       coverage.exercised.add("AcknowledgedWritesKept");
       if (operation.kind === "delete") coverage.exercised.add("DeletedStaysDeleted");
-      if (leaderless === undefined) sessions.acknowledged(client, operation.id, version);
+      if (leaderless === undefined) sessions.recordWrite(client, operation.id, version);
       else recordLeaderlessWrite(leaderless, context.truth, client, event);
       reportNonLinearizable(context, cluster, at, linearizability.acknowledged(at, event.requestId, event.version));
       break;

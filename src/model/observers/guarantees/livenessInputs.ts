@@ -10,7 +10,7 @@ import { LeaderStability, type LeaderStabilityViolation } from "../../checkers/l
 import { Liveness, PROGRESS_WINDOW_IN_TIMEOUTS } from "../../checkers/liveness.ts";
 import { committedMembers } from "../../cluster/membership.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import { liveLeader, type Member } from "../../cluster/world.ts";
+import { liveLeader, type ReplicaRecord } from "../../cluster/world.ts";
 import { linkKey } from "../../network/network.ts";
 import type { Command } from "../../protocol/commands.ts";
 import type { RunConfig } from "../../protocol/config/config.ts";
@@ -61,7 +61,7 @@ export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers
 }
 
 /** True if a replica has no fault that would excuse a lack of progress. */
-function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lyingDisk, disk }: Member): boolean {
+function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lyingDisk, disk }: ReplicaRecord): boolean {
   const isUnimpaired = !isImpaired(conditions) && conditions.clockDrift === 0 && conditions.extraDiskSync === 0;
   const hasSoundDisk = lyingDisk === undefined && disk.quarantinedUntil === undefined;
   const offer = catchingUp.get(id);
@@ -77,7 +77,7 @@ function voterSetsInUse(state: ClusterView): readonly (readonly ReplicaId[])[] {
   const committed = committedMembers(state);
   if (state.controller !== undefined) return [committed.voters];
   const allMembers = allMembersOf(committed);
-  const running = state.members.filter(({ id, alive }) => alive && allMembers.includes(id));
+  const running = state.replicas.filter(({ id, alive }) => alive && allMembers.includes(id));
   const knowledgeByReplica = running.map(({ disk }) => membershipFromDisk(state.config.cluster, disk, 0));
   const distinct = new Set([
     committed,
@@ -89,16 +89,16 @@ function voterSetsInUse(state: ClusterView): readonly (readonly ReplicaId[])[] {
 
 /** Tells the checkers the current state of every replica and link. A second call changes nothing. */
 export function recordHealth(state: ClusterView, health: LivenessCheckers): void {
-  const { now, members, network } = state;
+  const { now, replicas, network } = state;
   const { healthHistory } = health;
   health.controller?.recordLinks(state);
   if (state.group !== undefined) healthHistory.setElectorates(now, voterSetsInUse(state));
-  for (const member of members) {
-    healthHistory.setFit(now, member.id, isFit(health, member));
-    healthHistory.setRunning(now, member.id, member.alive && !member.conditions.paused);
-    for (const { id: to } of members) {
-      if (to === member.id) continue;
-      healthHistory.setOpen(now, member.id, to, network.links.get(linkKey(member.id, to))?.isDisconnected !== true);
+  for (const replica of replicas) {
+    healthHistory.setFit(now, replica.id, isFit(health, replica));
+    healthHistory.setRunning(now, replica.id, replica.alive && !replica.conditions.paused);
+    for (const { id: to } of replicas) {
+      if (to === replica.id) continue;
+      healthHistory.setOpen(now, replica.id, to, network.links.get(linkKey(replica.id, to))?.isDisconnected !== true);
     }
   }
 }
@@ -111,7 +111,7 @@ export function recordCommand(state: ClusterView, health: LivenessCheckers, comm
   if (changesAll) healthHistory.configure(now, config.cluster.electionTimeout.max);
   if (command.kind === "promote") healthHistory.disturb(now, command.replicaId);
   if (command.kind === "transfer") recordTransfer(state, health);
-  for (const { id, alive } of state.members) {
+  for (const { id, alive } of state.replicas) {
     if (alive) continue;
     liveness.recordStop(now, id);
     leaderStability.recordStop(id);
@@ -128,24 +128,29 @@ function recordTransfer(state: ClusterView, { healthHistory, leaderStability }: 
 }
 
 /** Called when LeaderStability becomes guaranteed. Terms that are already on a disk may still depose the leader. */
-export function recordTerms({ members }: ClusterView, { leaderStability }: LivenessCheckers): void {
-  for (const { disk } of members) leaderStability.allowDeposingBy(disk.currentTerm);
+export function recordTerms({ replicas }: ClusterView, { leaderStability }: LivenessCheckers): void {
+  for (const { disk } of replicas) leaderStability.allowDeposingBy(disk.currentTerm);
 }
 
-function recordSnapshotOffer(health: LivenessCheckers, at: Micros, to: Member, lastIncludedIndex: LogIndex): void {
+function recordSnapshotOffer(
+  health: LivenessCheckers,
+  at: Micros,
+  to: ReplicaRecord,
+  lastIncludedIndex: LogIndex,
+): void {
   const { catchingUp, healthHistory } = health;
   catchingUp.set(to.id, { lastIncludedIndex, count: (catchingUp.get(to.id)?.count ?? 0) + 1 });
   healthHistory.setFit(at, to.id, isFit(health, to));
 }
 
-function endCatchUp(health: LivenessCheckers, at: Micros, member: Member): void {
-  if (health.catchingUp.delete(member.id)) health.healthHistory.setFit(at, member.id, isFit(health, member));
+function endCatchUp(health: LivenessCheckers, at: Micros, replica: ReplicaRecord): void {
+  if (health.catchingUp.delete(replica.id)) health.healthHistory.setFit(at, replica.id, isFit(health, replica));
 }
 
 /** A replica that appends entries beyond the offered snapshot has caught up, even if it had nothing to install. */
-export function recordAppend(health: LivenessCheckers, at: Micros, member: Member): void {
-  const offer = health.catchingUp.get(member.id);
-  if (offer !== undefined && lastLogIndex(member.disk) > offer.lastIncludedIndex) endCatchUp(health, at, member);
+export function recordAppend(health: LivenessCheckers, at: Micros, replica: ReplicaRecord): void {
+  const offer = health.catchingUp.get(replica.id);
+  if (offer !== undefined && lastLogIndex(replica.disk) > offer.lastIncludedIndex) endCatchUp(health, at, replica);
 }
 
 /** True if a replica is so late that a heartbeat, if its sender is equally late, may not arrive before a timeout. */
@@ -168,7 +173,7 @@ export function recordEvent(
   state: ClusterView,
   health: LivenessCheckers,
   at: Micros,
-  member: Member,
+  replica: ReplicaRecord,
   event: ReplicaEvent,
 ): void {
   switch (event.kind) {
@@ -176,17 +181,17 @@ export function recordEvent(
       health.leaderStability.allowDeposingBy(event.term);
       break;
     case "snapshotOffered": {
-      const to = state.members.find((otherMember) => otherMember.id === event.to);
+      const to = state.replicas.find((otherReplica) => otherReplica.id === event.to);
       if (to !== undefined) recordSnapshotOffer(health, at, to, event.lastIncludedIndex);
       break;
     }
     case "snapshotInstalled":
     case "leaderHeard":
       // A new leader begins again with the replica: the snapshot of the old leader no longer matters.
-      endCatchUp(health, at, member);
+      endCatchUp(health, at, replica);
       break;
     case "quarantineEnded":
-      health.healthHistory.setFit(at, member.id, isFit(health, member));
+      health.healthHistory.setFit(at, replica.id, isFit(health, replica));
       break;
     default:
   }
@@ -196,13 +201,13 @@ export function recordEvent(
 export function checkLeadership(
   state: ClusterView,
   health: LivenessCheckers,
-  member: Member,
+  replica: ReplicaRecord,
   at: Micros,
   observed: ObservedState,
 ): LeaderStabilityViolation | undefined {
   const { healthHistory, liveness, leaderStability } = health;
   const { currentTerm, commitIndex, queueDelay } = observed;
-  const { id, disk } = member;
+  const { id, disk } = replica;
   if (queueDelay > 0 && isTooLate(state, queueDelay)) healthHistory.setBusy(id, addTime(at, queueDelay));
   if (health.controller !== undefined) return undefined;
   const isLeader = observed.role === "leader";
@@ -214,7 +219,7 @@ export function checkLeadership(
 /** A shorter check for an event in which `member` has not changed. Returns false if {@link checkLeadership} is needed. */
 export function checkUnchangedReplica(
   { liveness }: LivenessCheckers,
-  { id }: Member,
+  { id }: ReplicaRecord,
   at: Micros,
   observed: ObservedState,
 ): boolean {

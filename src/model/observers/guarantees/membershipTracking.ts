@@ -34,14 +34,14 @@ export function trackMembership(
     recordHealth(cluster, verdicts.health);
     updateGuarantees(verdicts, cluster, cluster.now);
   }
-  return isChanged ? recheckAfterMembershipChange(truth, members, cluster.members) : [];
+  return isChanged ? recheckAfterMembershipChange(truth, members, cluster.replicas) : [];
 }
 
 /**
  * The run without the replicas that have left, whose disks no longer count. Its `members` cannot be indexed by slot.
  */
 export function withoutDepartedReplicas(cluster: ClusterView): ClusterView {
-  return (cluster.group?.departed.length ?? 0) === 0 ? cluster : { ...cluster, members: remainingReplicas(cluster) };
+  return (cluster.group?.departed.length ?? 0) === 0 ? cluster : { ...cluster, replicas: remainingReplicas(cluster) };
 }
 
 /** Updates `minHolders` and the guarantees after the operator has announced a new membership. */
@@ -82,8 +82,8 @@ export function trackLeaderlessMembership(
   if (fact.kind !== "replicaAdded" && fact.kind !== "replicaLeft") return [];
   const currentWorld = withoutDepartedReplicas(cluster);
   divergence.missing[slotOf(fact.replicaId)] = new Map();
-  divergence.removedCount = cluster.members.length - currentWorld.members.length;
-  truth.slots = currentWorld.members.map(({ id }) => slotOf(id));
+  divergence.removedCount = cluster.replicas.length - currentWorld.replicas.length;
+  truth.slots = currentWorld.replicas.map(({ id }) => slotOf(id));
   recordReplacedDisk(divergence, currentWorld, fact.replicaId);
   const { leaderless: writes } = truth;
   return writes === undefined ? [] : itemsWritten(writes).flatMap((id) => markLostWrites(writes, currentWorld, id));

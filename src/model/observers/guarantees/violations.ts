@@ -10,7 +10,7 @@ import { describeVersion } from "../../checkers/describeVersion.ts";
 import type { LinearizabilityViolation } from "../../checkers/linearizability.ts";
 import { currentClusterConfig } from "../../cluster/membership.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import { tombstoneLifetime } from "../../protocol/config/effectiveConfig.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import { VERDICT_NAMES, type Verdict, type VerdictName } from "../../protocol/guarantees/verdict.ts";
@@ -148,8 +148,8 @@ export function reportViolation(
 }
 
 /** Time at which a violated entry was made; if the violation is about no entry, the time of the violation. */
-function establishedAt(violation: Violation, member: Member): Micros {
-  const entry: Entry | undefined = violation.index === undefined ? undefined : entryAt(member.disk, violation.index);
+function establishedAt(violation: Violation, replica: ReplicaRecord): Micros {
+  const entry: Entry | undefined = violation.index === undefined ? undefined : entryAt(replica.disk, violation.index);
   return entry?.appendedAt ?? violation.at;
 }
 
@@ -190,7 +190,7 @@ export function reportNonLinearizable(
     context,
     cluster,
     at,
-    { ...violation, since: violation.askedAt },
+    { ...violation, since: violation.startedAt },
     findMissedWriteExemption(context.verdicts, violation),
   );
 }
@@ -201,30 +201,30 @@ const noItems: ReadonlyMap<string, Item> = new Map();
 export function checkReplica(
   context: CheckContext,
   cluster: ClusterView,
-  member: Member,
+  replica: ReplicaRecord,
   at: Micros,
   effects: readonly Effect[],
   observed: ObservedState,
 ): void {
   const { safety, health, unsafeCommits, statuses, leaderless, withdrawals } = context.verdicts;
   if (leaderless !== undefined) {
-    if (withdrawals.clocks !== "") recordGivenStamps(leaderless, member, at, effects, observed.queueDelay > 0);
+    if (withdrawals.clocks !== "") recordGivenStamps(leaderless, replica, at, effects, observed.queueDelay > 0);
     return;
   }
-  const { id: replicaId, incarnation, disk: log } = member;
+  const { id: replicaId, incarnation, disk: log } = replica;
   const isQuiet = onlySendsMessages(effects);
-  if (!isQuiet) checkEffects(context, cluster, member, at, effects);
+  if (!isQuiet) checkEffects(context, cluster, replica, at, effects);
   const isSame =
     isQuiet &&
     safety.hasSameRaftState(replicaId, incarnation, observed) &&
-    checkUnchangedReplica(health, member, at, observed);
-  const stabilityViolation = isSame ? undefined : checkLeadership(cluster, health, member, at, observed);
+    checkUnchangedReplica(health, replica, at, observed);
+  const stabilityViolation = isSame ? undefined : checkLeadership(cluster, health, replica, at, observed);
   if (stabilityViolation !== undefined)
     reportViolation(context, cluster, at, stabilityViolation, stabilityViolation.exemption);
   const livenessViolation =
     health.controller === undefined
       ? health.liveness.check(at)
-      : health.controller.observeStep(cluster, member, effects, observed);
+      : health.controller.observeStep(cluster, replica, effects, observed);
   if (livenessViolation !== undefined)
     reportViolation(context, cluster, at, livenessViolation, livenessViolation.exemption);
   if (isSame) return;
@@ -239,7 +239,7 @@ export function checkReplica(
   for (const violation of [...safety.violations.values()].slice(previousCount)) {
     const { verdict: name, description: message } = violation;
     if (name === "StoreEqualsLog" || name === "QuorumReads") continue;
-    const since = establishedAt(violation, member);
+    const since = establishedAt(violation, replica);
     reportViolation(
       context,
       cluster,
@@ -273,15 +273,15 @@ function onlySendsMessages(effects: readonly Effect[]): boolean {
 function checkEffects(
   context: CheckContext,
   cluster: ClusterView,
-  member: Member,
+  replica: ReplicaRecord,
   at: Micros,
   effects: readonly Effect[],
 ): void {
   const { health, linearizability } = context.verdicts;
   for (const effect of effects) {
-    if (effect.kind === "report") recordEvent(cluster, health, at, member, effect.event);
+    if (effect.kind === "report") recordEvent(cluster, health, at, replica, effect.event);
     if (effect.kind !== "persist" || effect.change.kind !== "append") continue;
-    recordAppend(health, at, member);
+    recordAppend(health, at, replica);
     for (const { requestId, term, index } of effect.change.entries) {
       if (requestId === 0) continue;
       reportNonLinearizable(context, cluster, at, linearizability.recordVersion(requestId, { term, logIndex: index }));
@@ -340,7 +340,7 @@ export function reportLostWrite(
   const { operation, version, acknowledgedAt: since } = write;
   for (const slot of holdersOf(truth, write)) verdicts.lostFrom.add(slot);
   verdicts.lastLost = write;
-  const removed = (truth.leaderless === undefined ? cluster.members : []).filter(
+  const removed = (truth.leaderless === undefined ? cluster.replicas : []).filter(
     ({ id }) => !truth.slots.includes(slotOf(id)) && isHeldBy(write, slotOf(id)),
   );
   const removalText =
@@ -367,7 +367,7 @@ export function reportDirtyReads(
 ): void {
   const { readVersions, unsafeCommits, coverage } = context.verdicts;
   if (readVersions.mayHaveForgotten(undone)) coverage.skipped.add("NoDirtyReads");
-  for (const { client, itemId, askedAt: since, version } of readVersions.removed(id, undone)) {
+  for (const { client, itemId, startedAt: since, version } of readVersions.removed(id, undone)) {
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(itemId)} as of entry ${version.logIndex} of term ${version.term} from ${nameOf(id)}, which later rolled that entry back.`;
     reportViolation(context, cluster, at, { name: "NoDirtyReads", since, message }, unsafeCommits.whyUnsafe(version));
   }
@@ -397,7 +397,7 @@ export function verdictsOf(
     const isOver = count > doomed.size;
     const { requiredAcks, operation } = [...doomed].at(-1) ?? verdicts.lastLost ?? {};
     const removed = operation?.kind === "delete" ? operation.id : undefined;
-    const lossText = describeLostWrites({ count, removed, holders, isOver, replicas: cluster.members.length });
+    const lossText = describeLostWrites({ count, removed, holders, isOver, replicaCount: cluster.replicas.length });
     const message = [lossText, status.message].filter((text) => text !== "").join(" ");
     return [
       {

@@ -2,7 +2,7 @@
 import { CONTROLLER } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ClusterState } from "../../cluster/state.ts";
-import type { InFlightMessage, Member, QueuedInput } from "../../cluster/world.ts";
+import type { InFlightMessage, QueuedInput, ReplicaRecord } from "../../cluster/world.ts";
 import type {
   DataRecord,
   InspectedReplica,
@@ -14,7 +14,7 @@ import type {
 } from "../../protocol/inspection/inspection.ts";
 import { compareVersions } from "../../protocol/item.ts";
 import type { Disk } from "../../protocol/replication/log.ts";
-import { logEnd, termAt } from "../../replica/log.ts";
+import { lastLogVersion, termAt } from "../../replica/log.ts";
 import { monitorOf } from "../monitor.ts";
 import { leadingMember, queueDepthOf } from "../replication/replicationLag.ts";
 import { listFirst, MAX_LISTED_RECORDS, readEntry, readItem, readMessage, readStored } from "./messageContents.ts";
@@ -48,12 +48,12 @@ function listStored({ entries, leaderlessDisk }: Disk): RecordList {
   return listFirst(versions, readStored);
 }
 
-function listQueue(state: ClusterState, member: Member): RecordList {
-  const { leaderlessDisk } = member.disk;
+function listQueue(state: ClusterState, replica: ReplicaRecord): RecordList {
+  const { leaderlessDisk } = replica.disk;
   if (leaderlessDisk !== undefined)
-    return listFirst(leaderlessDisk.hints, ({ stored, to }) => ({ ...readStored(stored), to }));
+    return listFirst(leaderlessDisk.hints, ({ stored, to }) => ({ ...readStored(stored), recipient: to }));
   const leader = leadingMember(state, monitorOf(state).lastLeader);
-  const total = queueDepthOf(leader, member);
+  const total = queueDepthOf(leader, replica);
   return { ...listFirst(leader && total > 0 ? leader.disk.entries.slice(-total) : [], readEntry), total };
 }
 
@@ -63,8 +63,12 @@ function findOwnVersion({ leaderlessDisk, snapshot }: Disk, id: string | undefin
   return (records ?? snapshot.items.filter((item) => item.id === id).map(readItem)).at(-1);
 }
 
-function readReplica(state: ClusterState, member: Member, message: MessageContents | undefined): InspectedReplica {
-  const { alive, status, disk } = member;
+function readReplica(
+  state: ClusterState,
+  replica: ReplicaRecord,
+  message: MessageContents | undefined,
+): InspectedReplica {
+  const { alive, status, disk } = replica;
   const { currentTerm, votedFor } = alive ? status : disk;
   const summary = message?.summary;
   const comparedIndexes = summary?.kind === "appendEntries" ? [summary.prevLogIndex, summary.prevLogIndex + 1] : [];
@@ -72,12 +76,12 @@ function readReplica(state: ClusterState, member: Member, message: MessageConten
     currentTerm,
     votedFor,
     status: alive ? status : undefined,
-    logEnd: logEnd(disk),
+    lastLogVersion: lastLogVersion(disk),
     snapshotIndex: disk.snapshot.lastIncludedIndex,
     stored: listStored(disk),
-    queue: listQueue(state, member),
+    queue: listQueue(state, replica),
     terms: Object.fromEntries(comparedIndexes.map((index) => [index, termAt(disk, index)])),
-    ownVersion: findOwnVersion(disk, message?.carried?.records[0]?.id),
+    ownVersion: findOwnVersion(disk, message?.payload?.records[0]?.id),
   };
 }
 
@@ -90,15 +94,15 @@ export function inspect(
 ): Inspection {
   const address = target.kind === "replica" ? target.replicaId : target.to;
   const { message = knownContents, outcome } = target.kind === "message" ? findMessage(state, at, target) : {};
-  const member = state.members.find(({ id }) => id === address);
+  const replica = state.replicas.find(({ id }) => id === address);
   const client = state.clients.find(({ id }) => id === address);
-  const process = member?.alive === false ? "down" : member?.conditions.paused ? "paused" : "up";
+  const process = replica?.alive === false ? "down" : replica?.conditions.paused ? "paused" : "up";
   return {
     at,
     cluster: state.config.cluster,
     address,
     process: address === CONTROLLER ? (state.controller?.status ?? "down") : process,
-    replica: member && readReplica(state, member, message),
+    replica: replica && readReplica(state, replica, message),
     client: client && {
       believedLeader: client.believedLeader,
       awaited: client.openOperations.map(({ requestId }) => requestId),

@@ -37,7 +37,7 @@ function readReference([id, version]: readonly [string, (Version | undefined)?])
 }
 
 function readQuestion(question: ReadQuery): Details {
-  return question.kind === "get" ? { carried: listFirst([[question.id]], readReference) } : { k: question.k };
+  return question.kind === "get" ? { payload: listFirst([[question.id]], readReference) } : { k: question.k };
 }
 
 function readAnswer(answer: StoreAnswer): RecordList {
@@ -49,40 +49,40 @@ function readAnswer(answer: StoreAnswer): RecordList {
 function readDetails(message: Message): Details {
   switch (message.kind) {
     case "appendEntries":
-      return { carried: listFirst(message.entries, readEntry) };
+      return { payload: listFirst(message.entries, readEntry) };
     case "installSnapshot":
-      return { carried: listFirst(message.items, readItem) };
+      return { payload: listFirst(message.items, readItem) };
     case "writeRequest":
-      return { carried: listFirst([message.operation], readOperation) };
+      return { payload: listFirst([message.operation], readOperation) };
     case "readRequest":
       return { ...readQuestion(message.question), position: message.atLeast };
     case "clientReply": {
       const { answer } = message;
       if (answer.kind === "notLeader") return { leader: answer.leader };
       if (answer.kind === "acknowledged") return { position: answer.version };
-      return answer.kind === "answered" ? { carried: readAnswer(answer.answer) } : {};
+      return answer.kind === "answered" ? { payload: readAnswer(answer.answer) } : {};
     }
     case "readProbe":
       return readQuestion(message.question);
     case "readProbeReply":
-      return { carried: readAnswer(message.result.answer), position: message.result.logEnd };
+      return { payload: readAnswer(message.result.answer), position: message.result.logEnd };
     case "readWait":
       return { ...readQuestion(message.question), position: message.target };
     case "readWaitReply":
-      return { carried: readAnswer(message.answer), position: message.applied };
+      return { payload: readAnswer(message.answer), position: message.applied };
     case "store":
-      return { carried: listFirst(message.versions, readStored) };
+      return { payload: listFirst(message.versions, readStored) };
     case "askVersions":
-      return { carried: listFirst(message.known, readReference) };
+      return { payload: listFirst(message.known, readReference) };
     case "heldVersions":
     case "treesDiffer":
-      return { carried: listFirst(message.held, readReference) };
+      return { payload: listFirst(message.held, readReference) };
     case "askNearest":
       return { k: message.k };
     case "heldNearest":
-      return { carried: readAnswer({ kind: "neighbours", neighbours: message.neighbours }) };
+      return { payload: readAnswer({ kind: "neighbours", neighbours: message.neighbours }) };
     case "sendVersions":
-      return { carried: listFirst(message.ids, (id) => readReference([id])) };
+      return { payload: listFirst(message.ids, (id) => readReference([id])) };
     default:
       return {};
   }

@@ -27,8 +27,8 @@ export interface ConcurrentVersion {
 
 /** Versions of written items on any disk, hints included, by item id. */
 export function versionsOnDisks({
-  members,
-}: Pick<ClusterView, "members">): ReadonlyMap<string, readonly ConcurrentVersion[]> {
+  replicas,
+}: Pick<ClusterView, "replicas">): ReadonlyMap<string, readonly ConcurrentVersion[]> {
   const versionsById = new Map<string, ConcurrentVersion[]>();
   const addHolder = (stored: StoredVersion, holder: ReplicaId) => {
     const versions = versionsById.get(stored.id) ?? [];
@@ -37,7 +37,7 @@ export function versionsOnDisks({
     if (existing === undefined) versions.push({ stored, heldBy: [holder] });
     else if (!existing.heldBy.includes(holder)) existing.heldBy.push(holder);
   };
-  for (const { id, disk } of members) {
+  for (const { id, disk } of replicas) {
     for (const storedVersions of disk.leaderlessDisk?.versions.values() ?? [])
       for (const stored of storedVersions) addHolder(stored, id);
     for (const { stored } of disk.leaderlessDisk?.hints ?? []) addHolder(stored, id);

@@ -34,15 +34,15 @@ function versionsKeptUnder(rule: ConflictRule, versions: readonly ConcurrentVers
 
 /** The items of a replica that has received every version on any disk, except for the items in `conflictedIds`. */
 function storeWithout(
-  { members }: Pick<ClusterState, "members">,
+  { replicas }: Pick<ClusterState, "replicas">,
   versionsById: ReadonlyMap<string, readonly ConcurrentVersion[]>,
   conflictedIds: ReadonlySet<string>,
 ): ItemStore {
-  const [first, ...otherSnapshots] = new Set(members.map(({ disk }) => disk.snapshot));
+  const [first, ...otherSnapshots] = new Set(replicas.map(({ disk }) => disk.snapshot));
   const store = createItemStore(assertDefined(first, "a replica"));
   for (const { items } of otherSnapshots)
     for (const item of items) if (!store.items.has(item.id)) replaceItem(store, item.id, item);
-  for (const { disk } of members) {
+  for (const { disk } of replicas) {
     for (const id of disk.leaderlessDisk?.versions.keys() ?? []) {
       if (!conflictedIds.has(id))
         updateVisibleItems(

@@ -5,7 +5,7 @@
 import { type ReplicaId, slotOf } from "../../../base/ids.ts";
 import { type Micros, maxTime, minTime, timeBetween, ZERO } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import { leafOf, RANGES } from "../../leaderless/merkleTree.ts";
 import type { WrittenItem } from "../../protocol/frame.ts";
 import { compareVersions, type Item, isInitialVersion, type Version } from "../../protocol/item.ts";
@@ -52,7 +52,7 @@ export function createDivergenceState(replicaCount: number, initialSnapshot: Sna
 
 /** The newest version of an item on a disk: "start" for the initial version, undefined if the disk has none. */
 function newestOnDisk(
-  { disk: { leaderlessDisk, snapshot } }: Member,
+  { disk: { leaderlessDisk, snapshot } }: ReplicaRecord,
   id: string,
   initialSnapshot: Snapshot,
 ): StoredVersion | "start" | undefined {
@@ -80,7 +80,7 @@ function isUpToDate(
 /** Notes that the disk of `replica` now holds `storedVersions` of item `id`. */
 export function recordHeldVersions(
   divergence: DivergenceState,
-  { members }: Pick<ClusterView, "members">,
+  { replicas }: Pick<ClusterView, "replicas">,
   replica: ReplicaId,
   id: string,
   storedVersions: readonly StoredVersion[],
@@ -112,25 +112,25 @@ export function recordHeldVersions(
       divergence.recentItemIds = [...divergence.recentItemIds, id].slice(-MAX_RECENT_ITEMS);
   } else if (knownNewest !== undefined && (newestStored === undefined || comparison < 0)) {
     // If no disk has the newest version any more, as after a forgotten delete, the newest of the rest takes its place.
-    isWithdrawn = findNewest(divergence, members, id, at);
+    isWithdrawn = findNewest(divergence, replicas, id, at);
   }
-  for (const member of members) {
-    if (isWithdrawn || member.id === replica) divergence.missing[slotOf(member.id)]?.delete(id);
+  for (const record of replicas) {
+    if (isWithdrawn || record.id === replica) divergence.missing[slotOf(record.id)]?.delete(id);
     else if (!isNewer) continue;
-    updateMissing(divergence, members, member, id);
+    updateMissing(divergence, replicas, record, id);
   }
 }
 
 /** Finds the newest version of an item on all disks. Returns true if that version has changed. */
 function findNewest(
   { newest, initialSnapshot }: DivergenceState,
-  members: ClusterView["members"],
+  replicas: ClusterView["replicas"],
   id: string,
   at: Micros,
 ): boolean {
   let newestStored: StoredVersion | undefined;
-  for (const member of members) {
-    const memberNewest = newestOnDisk(member, id, initialSnapshot);
+  for (const replica of replicas) {
+    const memberNewest = newestOnDisk(replica, id, initialSnapshot);
     if (memberNewest === undefined || memberNewest === "start") continue;
     if (newestStored === undefined || compareVersions(memberNewest.version, newestStored.version) > 0)
       newestStored = memberNewest;
@@ -153,15 +153,15 @@ function findOldestMissedWrite(newestStored: StoredVersion | "start" | undefined
 /** Updates if a replica lacks an item's newest version. An item that is already listed keeps its time. */
 function updateMissing(
   { missing, newest, initialSnapshot }: DivergenceState,
-  members: readonly Member[],
-  member: Member,
+  replicas: readonly ReplicaRecord[],
+  replica: ReplicaRecord,
   id: string,
 ): void {
-  const missingItems = missing[slotOf(member.id)];
+  const missingItems = missing[slotOf(replica.id)];
   const knownNewest = newest.get(id);
-  const newestStored = newestOnDisk(member, id, initialSnapshot);
+  const newestStored = newestOnDisk(replica, id, initialSnapshot);
   const isHeldElsewhere = () =>
-    members.some((otherMember) => newestOnDisk(otherMember, id, initialSnapshot) !== undefined);
+    replicas.some((otherReplica) => newestOnDisk(otherReplica, id, initialSnapshot) !== undefined);
   if (isUpToDate(newestStored, knownNewest, isHeldElsewhere)) missingItems?.delete(id);
   else if (!missingItems?.has(id))
     missingItems?.set(id, knownNewest === undefined ? ZERO : findOldestMissedWrite(newestStored, knownNewest).since);
@@ -170,22 +170,22 @@ function updateMissing(
 /** Updates all items after a disk was replaced, perhaps the only one with an item's newest version. */
 export function recordReplacedDisk(
   divergence: DivergenceState,
-  { members, now }: Pick<ClusterView, "members" | "now">,
+  { replicas, now }: Pick<ClusterView, "replicas" | "now">,
   replica: ReplicaId,
 ): void {
   const { newest, initialSnapshot } = divergence;
   for (const id of [...newest.keys()]) {
-    findNewest(divergence, members, id, now);
-    for (const member of members) updateMissing(divergence, members, member, id);
+    findNewest(divergence, replicas, id, now);
+    for (const record of replicas) updateMissing(divergence, replicas, record, id);
   }
   divergence.recentItemIds = divergence.recentItemIds.filter((id) => newest.has(id));
-  if (members.find(({ id }) => id === replica)?.disk.snapshot === initialSnapshot) return;
+  if (replicas.find(({ id }) => id === replica)?.disk.snapshot === initialSnapshot) return;
   for (const { id } of initialSnapshot.items) {
     if (newest.has(id)) continue;
-    for (const member of members) {
+    for (const record of replicas) {
       // An item that no replica has any more is missing on none.
-      if (member.id === replica || divergence.missing[slotOf(member.id)]?.has(id))
-        updateMissing(divergence, members, member, id);
+      if (record.id === replica || divergence.missing[slotOf(record.id)]?.has(id))
+        updateMissing(divergence, replicas, record, id);
     }
   }
 }
@@ -193,7 +193,7 @@ export function recordReplacedDisk(
 /** The age of the oldest write that a replica has missed, and the number of items whose newest version it lacks. */
 export function measureDivergence(
   { missing }: DivergenceState,
-  { id, addedAt }: Member,
+  { id, addedAt }: ReplicaRecord,
   now: Micros,
 ): { readonly lag: Micros; readonly entries: number } {
   const missingItems = missing[slotOf(id)];
@@ -206,7 +206,7 @@ function countUpToDateReplicas({ missing, removedCount }: DivergenceState, id: s
   return missing.filter((missingItems) => !missingItems.has(id)).length - removedCount;
 }
 
-function itemStatusOf(divergence: DivergenceState, { id: replica, disk }: Member, id: string): ItemStatus {
+function itemStatusOf(divergence: DivergenceState, { id: replica, disk }: ReplicaRecord, id: string): ItemStatus {
   const storedVersions = disk.leaderlessDisk?.versions.get(id) ?? [];
   if (storedVersions.length > 1) return "conflict";
   if (divergence.missing[slotOf(replica)]?.has(id) !== true) {
@@ -221,17 +221,17 @@ function itemStatusOf(divergence: DivergenceState, { id: replica, disk }: Member
 }
 
 /** The part of a replica's frame that exists only in leaderless clusters. */
-export function leaderlessFrame(divergence: DivergenceState, member: Member): LeaderlessFrame {
-  const missingItems = divergence.missing[slotOf(member.id)] ?? new Map<string, Micros>();
+export function leaderlessFrame(divergence: DivergenceState, replica: ReplicaRecord): LeaderlessFrame {
+  const missingItems = divergence.missing[slotOf(replica.id)] ?? new Map<string, Micros>();
   const ranges = new Array<boolean>(RANGES).fill(true);
   for (const id of missingItems.keys()) ranges[Math.floor(leafOf(id) / RANGES)] = false;
   const hints = new Map<ReplicaId, number>();
-  for (const { to } of member.disk.leaderlessDisk?.hints ?? []) hints.set(to, (hints.get(to) ?? 0) + 1);
+  for (const { to } of replica.disk.leaderlessDisk?.hints ?? []) hints.set(to, (hints.get(to) ?? 0) + 1);
   return {
     staleItemCount: missingItems.size,
     ranges,
     hints: [...hints].map(([to, count]) => ({ to, count })).sort((a, b) => a.to - b.to),
-    itemStatuses: divergence.recentItemIds.map((id) => itemStatusOf(divergence, member, id)),
+    itemStatuses: divergence.recentItemIds.map((id) => itemStatusOf(divergence, replica, id)),
   };
 }
 

@@ -72,7 +72,7 @@ function modelsIn(
     const queryModel = modelUsedBy(workload, effect.to);
     let otherCount = 0;
     for (const { embedding } of store.items.values()) if (modelOf(embedding) !== queryModel) otherCount += 1;
-    return { queryModel, otherModelCount: otherCount, items: store.items.size };
+    return { queryModel, otherModelCount: otherCount, itemCount: store.items.size };
   }
   return undefined;
 }

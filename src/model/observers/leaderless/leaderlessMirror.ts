@@ -1,5 +1,5 @@
 /** The mirror of a replica of a leaderless cluster, whose disk holds everything that it was ever sent. */
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import { updateVisibleItems } from "../../leaderless/versionStore.ts";
 import type { Item, Version } from "../../protocol/item.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
@@ -16,7 +16,7 @@ export class LeaderlessMirror implements ReplicaMirror {
   #rule: LeaderlessDisk["rule"] | undefined;
   readonly changes = new ChangeLog();
 
-  constructor({ incarnation, disk: { snapshot } }: Member) {
+  constructor({ incarnation, disk: { snapshot } }: ReplicaRecord) {
     this.#incarnation = incarnation;
     this.#store = createItemStore(snapshot);
   }
@@ -34,7 +34,7 @@ export class LeaderlessMirror implements ReplicaMirror {
     return this.#lastDiskVersions.keys();
   }
 
-  syncWith({ incarnation, disk: { leaderlessDisk }, status }: Member): boolean {
+  syncWith({ incarnation, disk: { leaderlessDisk }, status }: ReplicaRecord): boolean {
     if (incarnation !== this.#incarnation || leaderlessDisk === undefined) return false;
     const isSameRule = leaderlessDisk.rule === this.#rule;
     this.#rule = leaderlessDisk.rule;

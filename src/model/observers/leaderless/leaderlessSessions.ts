@@ -112,7 +112,7 @@ export function checkSessionAnswer(
   const openRead = openReads.get(requestId);
   openReads.delete(requestId);
   if (openRead === undefined) return [];
-  const { at: askedAt, id, acknowledged, own, seen: lastSeen } = openRead;
+  const { at: startedAt, id, acknowledged, own, seen: lastSeen } = openRead;
   const deletedAt = state.leaderless && openDeleteSince(state.leaderless, id);
   // An answer without a version is right if a delete was forgotten, even if a write has followed during the read.
   const isDeleted = (version: Version): boolean =>
@@ -131,7 +131,7 @@ export function checkSessionAnswer(
   ) => {
     if (isDeleted(missedVersion)) return;
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of ${describeVersion(returnedVersion)}, ${description} ${describeVersion(missedVersion)}.`;
-    violations.push({ name, askedAt, missedVersion, message, writtenAt, deletedAt });
+    violations.push({ name, startedAt, missedVersion, message, writtenAt, deletedAt });
   };
   const misses = (requiredWrite: RequiredWrite | undefined): requiredWrite is RequiredWrite => {
     return requiredWrite !== undefined && compareToTruth(state, id, returnedVersion, requiredWrite) < 0;

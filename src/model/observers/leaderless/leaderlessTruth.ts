@@ -215,8 +215,8 @@ function pickCurrentWrite(writes: readonly TrackedWrite[], trackedWrite: Tracked
 }
 
 /** Versions of an item on any disk, hints included. */
-function versionsOnAnyDisk({ members }: Pick<ClusterView, "members">, id: string): readonly Version[] {
-  return members.flatMap(({ disk: { leaderlessDisk } }) => {
+function versionsOnAnyDisk({ replicas }: Pick<ClusterView, "replicas">, id: string): readonly Version[] {
+  return replicas.flatMap(({ disk: { leaderlessDisk } }) => {
     if (leaderlessDisk === undefined) return [];
     const hintedVersions = leaderlessDisk.hints
       .filter(({ stored }) => stored.id === id)
@@ -227,7 +227,7 @@ function versionsOnAnyDisk({ members }: Pick<ClusterView, "members">, id: string
 
 /** The write that replaced the lost `version` of an item: the newest on any disk, if its stamp is later. */
 export function findReplacingVersion(
-  cluster: Pick<ClusterView, "members">,
+  cluster: Pick<ClusterView, "replicas">,
   id: string,
   version: Version,
 ): Version | undefined {
@@ -249,9 +249,9 @@ export function isInitialItem(snapshot: Snapshot, id: string): boolean {
 }
 
 /** True for a delete that every disk has forgotten. That is no loss, unless some disk still has the item. */
-function isExpiredDelete({ members }: Pick<ClusterView, "members">, id: string, { item }: TrackedWrite): boolean {
+function isExpiredDelete({ replicas }: Pick<ClusterView, "replicas">, id: string, { item }: TrackedWrite): boolean {
   if (item !== undefined) return false;
-  return members.every(({ alive, disk: { leaderlessDisk, snapshot } }) => {
+  return replicas.every(({ alive, disk: { leaderlessDisk, snapshot } }) => {
     // Items of a stopped replica do not count until that replica shows them again.
     if (!alive) return true;
     const storedVersions = leaderlessDisk?.versions.get(id);
@@ -259,18 +259,18 @@ function isExpiredDelete({ members }: Pick<ClusterView, "members">, id: string, 
   });
 }
 
-/** An item's acknowledged writes, not marked as lost, that none of `members` has, nor a write equivalent to them. */
+/** An item's acknowledged writes, not marked as lost, that none of `replicas` has, nor a write equivalent to them. */
 export function writesAbsentFrom(
   truth: LeaderlessTruth,
-  members: ClusterView["members"],
+  replicas: ClusterView["replicas"],
   id: string,
 ): readonly AcknowledgedWrite[] {
   const itemWrites = truth.writes.get(id) ?? [];
   const unlostWrites = itemWrites.filter(({ acknowledged }) => acknowledged?.isLost === false);
   if (unlostWrites.length === 0) return [];
-  const diskVersions = versionsOnAnyDisk({ members }, id);
+  const diskVersions = versionsOnAnyDisk({ replicas }, id);
   // Older writes that overlapped a forgotten delete have gone with it.
-  const expiredDelete = itemWrites.findLast((write) => isExpiredDelete({ members }, id, write))?.version;
+  const expiredDelete = itemWrites.findLast((write) => isExpiredDelete({ replicas }, id, write))?.version;
   // A write on a disk covers all writes that began before it ended, even if it has been superseded itself.
   const latestSurvivorEnd = Math.max(...diskVersions.map((version) => endOfWrite(truth, id, version)));
   const isDeletedBy = (version: Version) => (write: TrackedWrite) =>
@@ -287,10 +287,10 @@ export function writesAbsentFrom(
 /** Marks and returns the acknowledged writes of an item that are lost, now that a disk has changed. */
 export function markLostWrites(
   truth: LeaderlessTruth,
-  { members }: Pick<ClusterView, "members">,
+  { replicas }: Pick<ClusterView, "replicas">,
   id: string,
 ): readonly AcknowledgedWrite[] {
-  const lostWrites = writesAbsentFrom(truth, members, id);
+  const lostWrites = writesAbsentFrom(truth, replicas, id);
   for (const write of lostWrites) write.isLost = true;
   return lostWrites;
 }
@@ -301,7 +301,7 @@ export function markLostWrites(
  */
 export function markLostPredecessors(
   truth: LeaderlessTruth,
-  cluster: Pick<ClusterView, "members">,
+  cluster: Pick<ClusterView, "replicas">,
   id: string,
 ): WriteTally {
   const diskVersions = versionsOnAnyDisk(cluster, id);
@@ -318,14 +318,14 @@ export function markLostPredecessors(
 
 /** True if a disk that has an acknowledged delete still shows an older version, which the delete had not read. */
 export function isResurrected(
-  { members, config }: Pick<ClusterView, "members" | "config">,
+  { replicas, config }: Pick<ClusterView, "replicas" | "config">,
   { operation: { id }, version }: AcknowledgedWrite,
   isOlder: (returnedVersion: Version) => boolean,
 ): boolean {
   const { conflictRule } = leaderlessConfigOf(config.cluster);
   // Under this rule a disk keeps only the last of several writes, so a delete that another write replaces is lost.
   if (conflictRule === "lastWrite") return false;
-  return members.some(({ disk: { leaderlessDisk } }) => {
+  return replicas.some(({ disk: { leaderlessDisk } }) => {
     const storedVersions = leaderlessDisk?.versions.get(id) ?? [];
     if (!storedVersions.some((stored) => compareVersions(stored.version, version) === 0)) return false;
     return visibleItems(storedVersions, conflictRule).some((item) => isOlder(item.version));

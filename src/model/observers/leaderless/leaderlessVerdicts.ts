@@ -6,7 +6,7 @@ import { addTime, type Micros, maxTime, ZERO } from "../../../base/units.ts";
 import { antiEntropyBound } from "../../checkers/leaderlessGuarantees.ts";
 import { currentClusterConfig } from "../../cluster/membership.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import { MAX_VERSIONS_PER_ROUND } from "../../leaderless/antiEntropy.ts";
 import { linkKey, qualityOf } from "../../network/network.ts";
 import type { ClusterConfig } from "../../protocol/config/config.ts";
@@ -131,11 +131,11 @@ function isUnreliableLink({ network, config }: ClusterView, from: ReplicaId, to:
 }
 
 /** Number of other replicas from which a replica is isolated; all of them if the replica takes in nothing at all. */
-function countUnreachablePeers(cluster: ClusterView, { id, alive, conditions }: Member): number {
-  const otherMembers = cluster.members.filter((otherMember) => otherMember.id !== id);
-  if (!alive || conditions.paused || conditions.refusesWrites) return otherMembers.length;
-  return otherMembers.filter(
-    (member) => isUnreliableLink(cluster, id, member.id) || isUnreliableLink(cluster, member.id, id),
+function countUnreachablePeers(cluster: ClusterView, { id, alive, conditions }: ReplicaRecord): number {
+  const otherReplicas = cluster.replicas.filter((otherReplica) => otherReplica.id !== id);
+  if (!alive || conditions.paused || conditions.refusesWrites) return otherReplicas.length;
+  return otherReplicas.filter(
+    (replica) => isUnreliableLink(cluster, id, replica.id) || isUnreliableLink(cluster, replica.id, id),
   ).length;
 }
 
@@ -143,9 +143,9 @@ function countUnreachablePeers(cluster: ClusterView, { id, alive, conditions }: 
 export function explainLongAbsence({ awaySince }: LeaderlessChecks, cluster: ClusterView, at: Micros): string {
   const grace = leaderlessConfigOf(cluster.config.cluster).tombstoneGrace;
   let [furthest, longestAbsence]: [ReplicaId | undefined, number] = [undefined, 0];
-  for (const member of cluster.members) {
-    const { id } = member;
-    const count = countUnreachablePeers(cluster, member);
+  for (const replica of cluster.replicas) {
+    const { id } = replica;
+    const count = countUnreachablePeers(cluster, replica);
     if (count === 0) awaySince.delete(id);
     else if (!awaySince.has(id)) awaySince.set(id, at);
     const absentSince = awaySince.get(id);
@@ -168,7 +168,7 @@ export function recordStamps(checks: LeaderlessChecks, storedVersions: readonly 
  */
 export function recordGivenStamps(
   checks: LeaderlessChecks,
-  { conditions }: Member,
+  { conditions }: ReplicaRecord,
   at: Micros,
   effects: readonly Effect[],
   isBusy: boolean,
@@ -179,17 +179,17 @@ export function recordGivenStamps(
   if (isBusy) checks.highestStamp = maxTime(checks.highestStamp, localClock({ conditions }, at));
 }
 
-function hasWrongClock({ conditions }: Member): boolean {
+function hasWrongClock({ conditions }: ReplicaRecord): boolean {
   return conditions.clockOffset !== 0 || conditions.clockDrift !== 0;
 }
 
 /** Reason why stamps may be wrong now; empty if they are right. `previousReason` is the reason at the last check. */
 export function explainClockSkew(
   { highestStamp }: LeaderlessChecks,
-  { members, now }: ClusterView,
+  { replicas, now }: ClusterView,
   previousReason: string,
 ): string {
-  const first = members.find(hasWrongClock);
+  const first = replicas.find(hasWrongClock);
   if (first !== undefined) return `${nameOf(first.id)}'s clock is wrong`;
   return previousReason !== "" && highestStamp > now ? "timestamps from a wrong clock are still in the future" : "";
 }
@@ -244,18 +244,18 @@ export function restartConvergenceDeadline(checks: LeaderlessChecks, at: Micros)
 }
 
 /** True if all replicas are up, have no fault, and are connected without loss. */
-function isFaultFree({ members, network, config }: ClusterView): boolean {
+function isFaultFree({ replicas, network, config }: ClusterView): boolean {
   if (config.network.quality.loss > 0) return false;
   if (config.network.overrides.some(({ quality }) => quality.loss > 0)) return false;
   for (const { isDisconnected } of network.links.values()) if (isDisconnected) return false;
-  return members.every(
+  return replicas.every(
     ({ alive, conditions, lyingDisk }) => alive && !isImpaired(conditions) && lyingDisk === undefined,
   );
 }
 
 /** `repairDelay` compares a write's stamp with a replica's clock, so an error in either can postpone the repair. */
-function mayMisjudgeAges({ highestStamp }: LeaderlessChecks, { config, members }: ClusterView, at: Micros): boolean {
-  return Boolean(leaderlessConfigOf(config.cluster).repairDelay) && (highestStamp > at || members.some(hasWrongClock));
+function mayMisjudgeAges({ highestStamp }: LeaderlessChecks, { config, replicas }: ClusterView, at: Micros): boolean {
+  return Boolean(leaderlessConfigOf(config.cluster).repairDelay) && (highestStamp > at || replicas.some(hasWrongClock));
 }
 
 /** Time within which undisturbed replicas become equal. One exchange carries a limited number of items. */
@@ -267,11 +267,11 @@ export function convergenceBound(cluster: Pick<ClusterView, "config" | "group" |
 }
 
 /** A clause that says how the replicas differ; undefined if they agree. */
-export function describeDivergence({ missing }: DivergenceState, { members }: ClusterView): string | undefined {
-  const laggingNames = members.filter(({ id }) => (missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => nameOf(id));
+export function describeDivergence({ missing }: DivergenceState, { replicas }: ClusterView): string | undefined {
+  const laggingNames = replicas.filter(({ id }) => (missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => nameOf(id));
   if (laggingNames.length > 0) return `Writes are still missing from ${laggingNames.join(" and ")}`;
   // Replicas that all have an item's newest version can still differ in its concurrent versions, or by corruption.
-  const digests = new Set(members.filter(({ alive }) => alive).map(({ status }) => hashText(status.digest)));
+  const digests = new Set(replicas.filter(({ alive }) => alive).map(({ status }) => hashText(status.digest)));
   return digests.size > 1 ? "The replicas still hold different data" : undefined;
 }
 

@@ -56,7 +56,7 @@ function replicaCountGauge(state: ClusterState, span: GaugeSpan): ObservingGauge
   let value: number | null = null;
   const { lineage } = monitorOf(state).truth;
   const observer = onAcknowledged(span, ({ version, operation: { id } }) => {
-    value ??= state.members.filter(({ disk }) => hasWrite(lineage, disk, id, version)).length;
+    value ??= state.replicas.filter(({ disk }) => hasWrite(lineage, disk, id, version)).length;
   });
   return { observer, read: () => value };
 }
@@ -92,7 +92,7 @@ function servedClientsGauge(span: GaugeSpan): ObservingGauge {
 function downReplicasGauge(state: ClusterState, span: GaugeSpan): ObservingGauge {
   let steppedDownAt: number | null = null;
   const observer = onAcknowledged(span, () => {
-    steppedDownAt = state.members.filter(({ alive }) => !alive).length;
+    steppedDownAt = state.replicas.filter(({ alive }) => !alive).length;
   });
   return { observer, read: () => steppedDownAt };
 }
@@ -171,9 +171,9 @@ function maximumGauge(now: () => number): ObservingGauge {
 function createLagReader(state: ClusterState, replica: ReplicaId, measure: "lag" | "queue" | "lacks"): () => number {
   return () => {
     const { lastLeader, divergence } = monitorOf(state);
-    const member = state.members[slotOf(replica)];
-    if (member === undefined) return 0;
-    const { lag, entries, queued } = measureLagAndQueue(divergence, leadingMember(state, lastLeader), member, state);
+    const record = state.replicas[slotOf(replica)];
+    if (record === undefined) return 0;
+    const { lag, entries, queued } = measureLagAndQueue(divergence, leadingMember(state, lastLeader), record, state);
     if (measure === "lag") return toSeconds(lag);
     return measure === "queue" ? queued : entries;
   };
@@ -250,7 +250,7 @@ export function createGauge(
     case "items":
       return {
         observer: {},
-        read: () => countCategoryAt(state.members[slotOf(measure.replica)], measure.category) ?? null,
+        read: () => countCategoryAt(state.replicas[slotOf(measure.replica)], measure.category) ?? null,
       };
     case "discarded":
       return { observer: {}, read: () => monitorOf(state).discarded.count };

@@ -45,9 +45,9 @@ function readIndex(
 ): number | null {
   if (measure === "nextIndex")
     return liveLeader(state)?.status.progress.find(({ replicaId }) => replicaId === replica)?.nextIndex ?? null;
-  const member = state.members[slotOf(replica)];
-  if (member === undefined) return null;
-  return measure === "commitIndex" ? member.status.commitIndex : lastLogIndex(member.disk);
+  const record = state.replicas[slotOf(replica)];
+  if (record === undefined) return null;
+  return measure === "commitIndex" ? record.status.commitIndex : lastLogIndex(record.disk);
 }
 
 export function createLogGauge(

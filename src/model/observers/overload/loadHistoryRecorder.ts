@@ -3,7 +3,7 @@ import { type Micros, seconds, timeBetween } from "../../../base/units.ts";
 import { committedMembers } from "../../cluster/membership.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
-import { liveLeader, type Member } from "../../cluster/world.ts";
+import { liveLeader, type ReplicaRecord } from "../../cluster/world.ts";
 import { onlyLeaderAnswers, scaleQuorum } from "../../protocol/config/effectiveConfig.ts";
 import {
   type LoadCounts,
@@ -17,7 +17,7 @@ import { searchTime } from "../../protocol/search/searchTime.ts";
 import type { Observer } from "../combineObservers.ts";
 import { createLoadCounts, observeLoad } from "./loadCounts.ts";
 
-const isRunning = ({ alive, conditions }: Member): boolean => alive && !conditions.paused;
+const isRunning = ({ alive, conditions }: ReplicaRecord): boolean => alive && !conditions.paused;
 
 /** The messages that ask another replica to search for a quorum read, in its first round and in its second. */
 interface QuorumSearches {
@@ -35,22 +35,22 @@ function computeQuorumCapacity(
   { readProbe, readWait }: QuorumSearches,
 ): number {
   const { cluster } = state.config;
-  const voters = committedMembers(state).voters.length;
-  const rate = rates.toSorted((a, b) => b - a)[scaleQuorum(cluster, cluster.readQuorum, voters) - 1] ?? 0;
+  const voterCount = committedMembers(state).voters.length;
+  const rate = rates.toSorted((a, b) => b - a)[scaleQuorum(cluster, cluster.readQuorum, voterCount) - 1] ?? 0;
   if (rate === 0 || readProbe === 0) return rate;
-  const repeatsPerRead = (readWait * (voters - 1)) / readProbe;
+  const repeatsPerRead = (readWait * (voterCount - 1)) / readProbe;
   return rate / (1 + repeatsPerRead / rates.length);
 }
 
 /** An upper bound on searches per second: it ignores the time that writes and heartbeats take. */
 function computeCapacity(
   state: ClusterState,
-  running: readonly Member[],
+  running: readonly ReplicaRecord[],
   searches: QuorumSearches,
 ): number | undefined {
   const { cluster, workload } = state.config;
   const rates = running
-    .filter((member) => !onlyLeaderAnswers(cluster.readPolicy) || member === liveLeader(state))
+    .filter((replica) => !onlyLeaderAnswers(cluster.readPolicy) || replica === liveLeader(state))
     .map(({ id, conditions, status }) => {
       const search = searchTime(cluster, id, workload.k, status.indexRebuild !== undefined);
       return seconds(1) / ((search + cluster.processingCost) * conditions.slowFactor);
@@ -66,7 +66,7 @@ export function inspectQueues({ state, replicas }: LocalCluster): readonly ReadQ
   const awaitedIds = new Set(
     state.clients.flatMap(({ openOperations }) => openOperations.map(({ requestId }) => requestId)),
   );
-  return state.members.map(({ id }) => {
+  return state.replicas.map(({ id }) => {
     const reads = (replicas.get(id)?.inbox ?? []).flatMap(({ at, input }) =>
       input.kind === "message" && input.message.kind === "readRequest"
         ? { at, requestId: input.message.requestId }
@@ -127,8 +127,8 @@ export class LoadHistoryRecorder {
 
   #takeSample(at: Micros): void {
     const { state } = this.#cluster;
-    const voters = state.members.filter(({ id }) => committedMembers(state).voters.includes(id));
-    const stoppedIds = voters.filter((member) => !isRunning(member)).map(({ id }) => id);
+    const voters = state.replicas.filter(({ id }) => committedMembers(state).voters.includes(id));
+    const stoppedIds = voters.filter((replica) => !isRunning(replica)).map(({ id }) => id);
     const pausedIds = voters.filter(({ alive, conditions }) => alive && conditions.paused).map(({ id }) => id);
     const capacity = computeCapacity(state, voters.filter(isRunning), this.#searches);
     this.#samples.push({

@@ -8,7 +8,7 @@ import type { Micros } from "../../../base/units.ts";
 import type { Backup } from "../../cluster/world.ts";
 import type { Version } from "../../protocol/item.ts";
 import type { Entry } from "../../protocol/replication/log.ts";
-import { type Log, logEnd, versionOf } from "../../replica/log.ts";
+import { type Log, lastLogVersion, versionOf } from "../../replica/log.ts";
 
 /** An entry's id is the number of its epoch times this constant, plus its log index. */
 const IDS_PER_EPOCH = 0x1_0000_0000;
@@ -42,7 +42,7 @@ export function listForgottenIds({ forgottenEpochs }: EntryIds): RangeSet {
 }
 
 function findLastId(ids: EntryIds, log: Log, at: Micros): number | undefined {
-  return findEntryId(ids, logEnd(log), log.entries.at(-1)?.appendedAt ?? at);
+  return findEntryId(ids, lastLogVersion(log), log.entries.at(-1)?.appendedAt ?? at);
 }
 
 function addEpoch(ids: EntryIds, epoch: Epoch): void {

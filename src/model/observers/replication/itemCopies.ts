@@ -4,9 +4,9 @@ import { findMirror, findSearchableMirror } from "./replicaMirror.ts";
 
 /** What each running replica holds of an item. */
 export function listItemCopies(state: ClusterState, id: string): readonly ItemCopy[] {
-  return state.members.flatMap((member) => {
-    const mirror = findMirror(member);
-    const searchable = findSearchableMirror(member)?.items.get(id);
-    return mirror === undefined ? [] : { replicaId: member.id, payload: mirror.items.get(id)?.payload, searchable };
+  return state.replicas.flatMap((replica) => {
+    const mirror = findMirror(replica);
+    const searchable = findSearchableMirror(replica)?.items.get(id);
+    return mirror === undefined ? [] : { replicaId: replica.id, payload: mirror.items.get(id)?.payload, searchable };
   });
 }

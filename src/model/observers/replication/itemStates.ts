@@ -7,7 +7,7 @@ import type { Micros } from "../../../base/units.ts";
 import { remainingReplicas } from "../../cluster/membership.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ClusterState } from "../../cluster/state.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import type { Item, Version } from "../../protocol/item.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
 import {
@@ -72,7 +72,7 @@ interface TruthColumns {
 interface HeldColumn {
   keys: Float64Array;
   /** Number of changes of the replica's mirror that are included. */
-  changes: number;
+  changeCount: number;
   /** Ids of items that were deleted here before anybody else knew of them. They have no position yet. */
   unindexedIds: string[];
 }
@@ -133,10 +133,10 @@ export class ItemLedger {
     this.#acknowledgedItems = acknowledged.latestById;
     for (const { item } of this.#acknowledgedItems.values()) if (item !== undefined) this.#display(item);
     const present = remainingReplicas(state);
-    const live = present.map((member) => this.#live(state, member));
+    const live = present.map((replica) => this.#live(state, replica));
     const size = this.#displayedItems.length;
     const truth = this.#truth(size, createLossLookup(state, acknowledged));
-    const replicas = present.map((member, slot) => this.#replica(member, acknowledged, truth, live[slot], size));
+    const replicas = present.map((replica, slot) => this.#replica(replica, acknowledged, truth, live[slot], size));
     return { ...this.#buildUpdate(state.now, cursor, truth.states), replicas };
   }
 
@@ -207,12 +207,12 @@ export class ItemLedger {
   }
 
   /** Items of a live replica and items on their way to it, each with a position; undefined for a stopped replica. */
-  #live(state: ClusterView, member: Member): LiveReplicaItems | undefined {
-    const mirror = mirrorOf(member);
+  #live(state: ClusterView, replica: ReplicaRecord): LiveReplicaItems | undefined {
+    const mirror = mirrorOf(replica);
     if (mirror === undefined) return undefined;
     const heldColumn = this.#syncColumn(mirror);
     const incomingKeys = new Map<number, number>();
-    for (const item of listIncomingItems(state, member)) {
+    for (const item of listIncomingItems(state, replica)) {
       const position = this.#showUnacknowledged(item);
       incomingKeys.set(position, Math.max(incomingKeys.get(position) ?? 0, versionSortKey(item.version)));
     }
@@ -221,14 +221,15 @@ export class ItemLedger {
 
   #syncColumn(mirror: ReplicaMirror): HeldColumn {
     const cached = this.#columns.get(mirror);
-    const column = cached ?? { keys: new Float64Array(this.#displayedItems.length), changes: 0, unindexedIds: [] };
-    const changed = cached === undefined ? undefined : mirror.changes.changesSince(cached.changes)?.map(({ id }) => id);
+    const column = cached ?? { keys: new Float64Array(this.#displayedItems.length), changeCount: 0, unindexedIds: [] };
+    const changed =
+      cached === undefined ? undefined : mirror.changes.changesSince(cached.changeCount)?.map(({ id }) => id);
     if (changed === undefined) column.keys.fill(0);
     const idsToRecheck = changed === undefined ? mirror.deletedIds() : column.unindexedIds;
     column.unindexedIds = [];
     for (const id of changed ?? mirror.items.keys()) this.#updateKey(mirror, column, id);
     for (const id of idsToRecheck) this.#updateKey(mirror, column, id);
-    column.changes = mirror.changes.count;
+    column.changeCount = mirror.changes.count;
     this.#columns.set(mirror, column);
     return column;
   }
@@ -251,13 +252,13 @@ export class ItemLedger {
   }
 
   #replica(
-    member: Member,
+    replica: ReplicaRecord,
     acknowledged: GroundTruth,
     truth: TruthColumns,
     live: LiveReplicaItems | undefined,
     size: number,
   ): ReplicaHoldings {
-    const { id: replicaId, alive, disk } = member;
+    const { id: replicaId, alive, disk } = replica;
     const itemStates = new Uint8Array(size);
     const { states, keys } = truth;
     const heldKeys = live?.held.keys;
@@ -270,7 +271,7 @@ export class ItemLedger {
         ? UNCONFIRMED_DELETE
         : replicaItemStateOf(states[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : heldKey, incomingKey);
     }
-    for (const id of listUnsearchableIds(member, acknowledged)) {
+    for (const id of listUnsearchableIds(replica, acknowledged)) {
       const position = this.#positions.get(id);
       if (position !== undefined) itemStates[position] = UNSEARCHABLE;
     }

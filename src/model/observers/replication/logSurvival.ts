@@ -1,15 +1,15 @@
 /** Decides which log entries can still become permanent, from the disks and the current leader. */
 import { readControllerFacts } from "../../cluster/controllerFacts.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import { liveLeader, type Member } from "../../cluster/world.ts";
+import { liveLeader, type ReplicaRecord } from "../../cluster/world.ts";
 import { compareVersions, type Version } from "../../protocol/item.ts";
 import { isMajorityOf, voterSetsOf, votersOf } from "../../protocol/membership/membership.ts";
-import { logEnd, termAt } from "../../replica/log.ts";
+import { lastLogVersion, termAt } from "../../replica/log.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import type { VersionTest } from "../writes/settledWrites.ts";
 
 /** True if the entry is in the replica's log, or was compacted into its snapshot. */
-export function hasEntry({ lineage }: GroundTruth, { disk }: Member, version: Version): boolean {
+export function hasEntry({ lineage }: GroundTruth, { disk }: ReplicaRecord, version: Version): boolean {
   if (version.logIndex <= disk.snapshot.lastIncludedIndex) return lineage.isFolded(disk.snapshot, version);
   return termAt(disk, version.logIndex) === version.term;
 }
@@ -18,23 +18,26 @@ export function hasEntry({ lineage }: GroundTruth, { disk }: Member, version: Ve
 export function findContenders(
   cluster: ClusterView,
   truth: GroundTruth,
-  leader: Member | undefined,
-): readonly Member[] {
-  const { members, config } = cluster;
+  leader: ReplicaRecord | undefined,
+): readonly ReplicaRecord[] {
+  const { replicas, config } = cluster;
   const eligible = readControllerFacts(cluster)?.eligible;
   // If the controller may appoint nobody, an operator can still promote anybody.
-  if (eligible !== undefined) return members.filter(({ id }) => eligible.length === 0 || eligible.includes(id));
+  if (eligible !== undefined) return replicas.filter(({ id }) => eligible.length === 0 || eligible.includes(id));
   const voterIds = votersOf(truth.members);
-  const voters = members.filter(({ id }) => voterIds.includes(id));
-  const couldWin = (candidate: Member): boolean => {
-    const supporters = voters.filter(({ disk }) => compareVersions(logEnd(disk), logEnd(candidate.disk)) <= 0);
+  const voters = replicas.filter(({ id }) => voterIds.includes(id));
+  const couldWin = (candidate: ReplicaRecord): boolean => {
+    const supporters = voters.filter(
+      ({ disk }) => compareVersions(lastLogVersion(disk), lastLogVersion(candidate.disk)) <= 0,
+    );
     return isMajorityOf(
       voterSetsOf(truth.members),
       supporters.map(({ id }) => id),
     );
   };
   const electable = config.cluster.rules.logUpToDateCheck ? voters.filter(couldWin) : voters;
-  const isCurrent = leader !== undefined && voters.every(({ disk }) => logEnd(disk).term <= leader.status.currentTerm);
+  const isCurrent =
+    leader !== undefined && voters.every(({ disk }) => lastLogVersion(disk).term <= leader.status.currentTerm);
   return isCurrent ? [leader, ...electable] : electable;
 }
 
@@ -45,6 +48,6 @@ export function createSurvivalTest(cluster: ClusterView, truth: GroundTruth): Ve
   return (version) => {
     const isOverruled =
       leader !== undefined && leader.status.currentTerm > version.term && !hasEntry(truth, leader, version);
-    return !isOverruled && contenders.some((member) => hasEntry(truth, member, version));
+    return !isOverruled && contenders.some((replica) => hasEntry(truth, replica, version));
   };
 }

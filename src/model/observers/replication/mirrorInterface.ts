@@ -1,5 +1,5 @@
 /** The interface of a mirror, which has the applied state of a replica, derived from its disk. */
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import type { Item, Version } from "../../protocol/item.ts";
 import type { ChangeLog } from "./itemChangeLog.ts";
 
@@ -11,6 +11,6 @@ export interface ReplicaMirror {
   deletionOf(id: string): Version | undefined;
   /** Ids for which {@link deletionOf} may have a version. */
   deletedIds(): Iterable<string>;
-  /** Updates the mirror to the current state of `member`. Returns false if that takes a new mirror. */
-  syncWith(member: Member): boolean;
+  /** Updates the mirror to the current state of `replica`. Returns false if that takes a new mirror. */
+  syncWith(replica: ReplicaRecord): boolean;
 }

@@ -6,7 +6,7 @@
 import { assert, assertDefined } from "../../../base/assert.ts";
 import type { HashState } from "../../../base/hash.ts";
 import { nameOf } from "../../../base/ids.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import type { Item, Version } from "../../protocol/item.ts";
 import { isWrite } from "../../protocol/item.ts";
 import type { Entry, Snapshot } from "../../protocol/replication/log.ts";
@@ -55,7 +55,7 @@ function settledStore(snapshot: Snapshot, entries: readonly Entry[]): ItemStore 
 interface MirroredStore {
   readonly lastIndex: (status: ReplicaStatus) => number;
   readonly digest: (status: ReplicaStatus) => HashState;
-  readonly mirrors: WeakMap<Member, ReplicaMirror>;
+  readonly mirrors: WeakMap<ReplicaRecord, ReplicaMirror>;
 }
 
 const APPLIED: MirroredStore = {
@@ -84,7 +84,7 @@ class LogMirror implements ReplicaMirror {
   #snapshot: Snapshot;
   readonly changes = new ChangeLog();
 
-  constructor({ incarnation, disk: { snapshot, entries }, status }: Member, source: MirroredStore) {
+  constructor({ incarnation, disk: { snapshot, entries }, status }: ReplicaRecord, source: MirroredStore) {
     this.#source = source;
     this.#incarnation = incarnation;
     this.#snapshot = snapshot;
@@ -114,10 +114,10 @@ class LogMirror implements ReplicaMirror {
     return this.#deletions.keys();
   }
 
-  syncWith(member: Member): boolean {
-    if (member.incarnation !== this.#incarnation || !this.#adoptSnapshot(member.disk.snapshot)) return false;
-    const { entries, snapshot } = member.disk;
-    const target = this.#source.lastIndex(member.status) - snapshot.lastIncludedIndex;
+  syncWith(replica: ReplicaRecord): boolean {
+    if (replica.incarnation !== this.#incarnation || !this.#adoptSnapshot(replica.disk.snapshot)) return false;
+    const { entries, snapshot } = replica.disk;
+    const target = this.#source.lastIndex(replica.status) - snapshot.lastIncludedIndex;
     while (this.#settledCount + this.#applied.length > target || this.#isReplaced(entries)) {
       if (this.#applied.length === 0) return false;
       this.#undo();
@@ -129,7 +129,7 @@ class LogMirror implements ReplicaMirror {
     }
     this.#settle();
     const { low, high } = this.#store.digest;
-    const expected = this.#source.digest(member.status);
+    const expected = this.#source.digest(replica.status);
     return low === expected.low && high === expected.high;
   }
 
@@ -198,32 +198,32 @@ class LogMirror implements ReplicaMirror {
 }
 
 /** The mirror of a replica, which has its applied items; undefined if it is down. Its status must be up to date. */
-export function mirrorOf(member: Member): ReplicaMirror | undefined {
-  const mirror = findMirror(member);
-  const isTrue = mirror !== undefined || !member.alive;
-  assert(isTrue, `what ${nameOf(member.id)} says it has applied is not what its disk holds`);
+export function mirrorOf(replica: ReplicaRecord): ReplicaMirror | undefined {
+  const mirror = findMirror(replica);
+  const isTrue = mirror !== undefined || !replica.alive;
+  assert(isTrue, `what ${nameOf(replica.id)} says it has applied is not what its disk holds`);
   return mirror;
 }
 
-/** The mirror of `member`, like {@link mirrorOf}, but undefined if that would throw: observers must not stop a run. */
-export function findMirror(member: Member): ReplicaMirror | undefined {
-  return followStore(member, APPLIED);
+/** The mirror of `replica`, like {@link mirrorOf}, but undefined if that would throw: observers must not stop a run. */
+export function findMirror(replica: ReplicaRecord): ReplicaMirror | undefined {
+  return followStore(replica, APPLIED);
 }
 
 /** Like {@link findMirror}, but with the items that searches see, as of the replica's last refresh. */
-export function findSearchableMirror(member: Member): ReplicaMirror | undefined {
-  return followStore(member, member.status.refresh === undefined ? APPLIED : SEARCHABLE);
+export function findSearchableMirror(replica: ReplicaRecord): ReplicaMirror | undefined {
+  return followStore(replica, replica.status.refresh === undefined ? APPLIED : SEARCHABLE);
 }
 
-function followStore(member: Member, source: MirroredStore): ReplicaMirror | undefined {
+function followStore(replica: ReplicaRecord, source: MirroredStore): ReplicaMirror | undefined {
   const { mirrors } = source;
-  const cached = member.alive ? mirrors.get(member) : undefined;
-  if (cached?.syncWith(member)) return cached;
-  mirrors.delete(member);
-  if (!member.alive) return undefined;
+  const cached = replica.alive ? mirrors.get(replica) : undefined;
+  if (cached?.syncWith(replica)) return cached;
+  mirrors.delete(replica);
+  if (!replica.alive) return undefined;
   const mirror =
-    member.disk.leaderlessDisk === undefined ? new LogMirror(member, source) : new LeaderlessMirror(member);
-  if (!mirror.syncWith(member)) return undefined;
-  mirrors.set(member, mirror);
+    replica.disk.leaderlessDisk === undefined ? new LogMirror(replica, source) : new LeaderlessMirror(replica);
+  if (!mirror.syncWith(replica)) return undefined;
+  mirrors.set(replica, mirror);
   return mirror;
 }

@@ -29,15 +29,16 @@ export class AvailabilityMeter {
 
   /** True if a write that a client sends now could be acknowledged. */
   canAcknowledge(): boolean {
-    const { members, clients } = this.#state;
-    return members.some(
-      (member) => this.#access.canServe(member) && clients.some(({ id }) => this.#access.areConnected(id, member.id)),
+    const { replicas, clients } = this.#state;
+    return replicas.some(
+      (replica) =>
+        this.#access.canServe(replica) && clients.some(({ id }) => this.#access.areConnected(id, replica.id)),
     );
   }
 
   /** True if a replica could acknowledge a write now, whether or not a client reaches it. */
   canServe(): boolean {
-    return this.#state.members.some((member) => this.#access.canServe(member));
+    return this.#state.replicas.some((replica) => this.#access.canServe(replica));
   }
 
   /** True if `canServe` has held at some time after `at`. */

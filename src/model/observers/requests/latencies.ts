@@ -55,7 +55,7 @@ export class RunLatencies {
   };
 
   /** Milliseconds that clients waited for acknowledged writes, in order, without the first `first` writes. */
-  writesFrom(first: number): readonly number[] {
+  writesFromIndex(first: number): readonly number[] {
     return this.#atClient.write.slice(first);
   }
 

@@ -6,7 +6,7 @@ import type { Micros } from "../../../base/units.ts";
 import { isDisconnectNoticed } from "../../cluster/controllerFacts.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
-import { silenceLimitOf } from "../../protocol/config/effectiveConfig.ts";
+import { silenceTimeoutOf } from "../../protocol/config/effectiveConfig.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import type { OutagePhase, PhaseKind, TimeSpan } from "../../protocol/requests/causes.ts";
 import { combineObservers, type Observer } from "../combineObservers.ts";
@@ -109,7 +109,7 @@ export class ObstacleRecorder {
     if (absence === undefined) return;
     absences.delete(replica);
     const { controller, heartbeatInterval, electionTimeout } = this.#state.config.cluster;
-    const timeout = kind === "followerLag" ? controller?.maxLag : controller && silenceLimitOf(controller);
+    const timeout = kind === "followerLag" ? controller?.maxLag : controller && silenceTimeoutOf(controller);
     const isRestarted = kind === undefined && (this.#state.controller?.timersSince ?? 0) > absence.since;
     // A timeout takes effect with the next heartbeat and its round trip.
     const isOverdue = at - absence.since > (timeout ?? electionTimeout.max) + 2 * heartbeatInterval;
@@ -120,18 +120,18 @@ export class ObstacleRecorder {
 
   #review(client: ClientId, at: Micros): void {
     const [state, access, record] = [this.#state, this.#access, this.#recordOf(client)];
-    const connectedMembers = state.members.filter(({ id }) => access.areConnected(client, id));
-    const reachableMembers = connectedMembers.filter((member) => access.isRunning(member));
-    const servingIds = reachableMembers.filter((member) => access.canServe(member)).map(({ id }) => id);
-    for (const { id } of reachableMembers) this.#endAbsence(record, id, at, "replicaRestart");
+    const connectedReplicas = state.replicas.filter(({ id }) => access.areConnected(client, id));
+    const reachableReplicas = connectedReplicas.filter((replica) => access.isRunning(replica));
+    const servingIds = reachableReplicas.filter((replica) => access.canServe(replica)).map(({ id }) => id);
+    for (const { id } of reachableReplicas) this.#endAbsence(record, id, at, "replicaRestart");
     record.reach = {
       serving: servingIds,
       servingSince: servingIds.every((id) => record.reach.serving.includes(id)) ? record.reach.servingSince : at,
-      answering: connectedMembers
-        .filter((member) => reachableMembers.includes(member) || (!member.alive && member.refusesConnections))
+      answering: connectedReplicas
+        .filter((replica) => reachableReplicas.includes(replica) || (!replica.alive && replica.refusesConnections))
         .map(({ id }) => id),
     };
-    record.obstacles = servingIds.length > 0 ? [] : findClusterObstacles(state, access, reachableMembers);
+    record.obstacles = servingIds.length > 0 ? [] : findClusterObstacles(state, access, reachableReplicas);
     for (const { kind, replica } of record.obstacles) {
       this.#kinds.add(kind);
       if (replica === undefined || record.absences.has(replica)) continue;

@@ -15,7 +15,7 @@ export interface OutageSpan {
 export interface OutageHistory {
   /** Disjoint, and oldest first. */
   readonly spans: OutageSpan[];
-  omitted: number;
+  omittedCount: number;
 }
 
 function joinSpans(a: OutageSpan, b: OutageSpan): OutageSpan {
@@ -35,7 +35,7 @@ export function addOutageSpan(history: OutageHistory, span: OutageSpan): void {
   spans.splice(first, end - first, spans.slice(first, end).reduce(joinSpans, span));
   if (spans.length <= MAX_WRITE_OUTAGES) return;
   spans.shift();
-  history.omitted += 1;
+  history.omittedCount += 1;
 }
 
 export function toWriteOutage({ from, to, isOngoing, isSlow, waits }: OutageSpan): WriteOutage {

@@ -92,8 +92,8 @@ export function splitWait(
     const [from, to] = [maxTime(obstacleSpan.from, wait.from), minTime(obstacleSpan.to, wait.to)];
     if (from >= to) continue;
     const [kind = "unknown", ...alongside] = findOwners(obstacleSpans, position, wait.to);
-    const previous = phases.at(-1);
-    if (previous?.kind === kind) phases[phases.length - 1] = { ...previous, to };
+    const last = phases.at(-1);
+    if (last?.kind === kind) phases[phases.length - 1] = { ...last, to };
     else phases.push({ kind, from, to, alongside });
   }
   return phases;

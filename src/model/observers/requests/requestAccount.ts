@@ -101,7 +101,7 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
     writes: createStreams(),
     reads: createStreams(),
     searches: createStreams(),
-    writeOutages: { spans: [], omitted: 0 },
+    writeOutages: { spans: [], omittedCount: 0 },
     writesFailingAt: undefined,
   };
 }
@@ -141,11 +141,11 @@ export function createOutageSpan(stream: RequestStream, from: Micros, to: Micros
   return { from, to, isOngoing, isSlow, waits: [[stream.client, timeBetween(from, to)]] };
 }
 
-function isDisrupting(kind: Command["kind"], { members, network }: ClusterView): boolean {
+function isDisrupting(kind: Command["kind"], { replicas, network }: ClusterView): boolean {
   if (isFaultKind(kind)) return !LATENCY_FAULTS.has(kind);
   if (kind !== "setMode" && kind !== "setQuorum" && kind !== "setDegrade") return false;
   // A larger quorum turns an earlier, harmless fault into an outage.
-  const isAbsent = members.some(({ alive, conditions }) => !alive || conditions.paused || conditions.refusesWrites);
+  const isAbsent = replicas.some(({ alive, conditions }) => !alive || conditions.paused || conditions.refusesWrites);
   return isAbsent || [...network.links.values()].some(({ isDisconnected }) => isDisconnected);
 }
 

@@ -145,8 +145,8 @@ export function buildRequestsFrame(
   now: Micros,
   lostAfterTimeout: number,
 ): RequestsFrame {
-  const omittedCount = accounts.reduce((sum, { writeOutages }) => sum + writeOutages.omitted, 0);
-  const history: OutageHistory = { spans: [], omitted: omittedCount };
+  const omittedCount = accounts.reduce((sum, { writeOutages }) => sum + writeOutages.omittedCount, 0);
+  const history: OutageHistory = { spans: [], omittedCount };
   const spans = accounts.flatMap((account) => [...account.writeOutages.spans, ...listOngoingOutages(account, now)]);
   for (const span of spans.sort((a, b) => a.from - b.from)) addOutageSpan(history, span);
   const newest = history.spans.pop();
@@ -163,7 +163,7 @@ export function buildRequestsFrame(
     reads: describeStatus(streams.reads, now),
     searches: describeStatus(streams.searches, now),
     writeOutages: history.spans.map(toWriteOutage),
-    omittedOutages: history.omitted,
+    omittedOutages: history.omittedCount,
     lostAfterTimeout,
   };
 }

@@ -67,7 +67,7 @@ function findFirstAttempt({ input }: ClientRecord): Micros | undefined {
 
 /** A write that its client had given up. Only the user's own writes can have an attempt before `attemptedAt`. */
 function recallWrite({ writes }: ClusterView, requestId: RequestId, attemptedAt: Micros): TrackedRequest {
-  const startedAt = writes.find((write) => write.requestId === requestId)?.askedAt ?? attemptedAt;
+  const startedAt = writes.find((write) => write.requestId === requestId)?.startedAt ?? attemptedAt;
   return { kind: "writes", startedAt, isRefused: false };
 }
 

@@ -119,8 +119,12 @@ function recordQuery(
     return;
   }
   const { query, k } = question;
-  const changes = answerCounts.droppedCount + answerCounts.pastStates.length;
-  answerCounts.openSearches.set(requestId, { trueNearest: findTrueNeighbours(truth, query, k), k, changes });
+  const changeCount = answerCounts.droppedCount + answerCounts.pastStates.length;
+  answerCounts.openSearches.set(requestId, {
+    trueNearest: findTrueNeighbours(truth, query, k),
+    k,
+    changes: changeCount,
+  });
 }
 
 /** Keeps an item's newest acknowledged version for open searches. Call this before each write is acknowledged. */

@@ -38,7 +38,7 @@ type ExpectedResult =
       readonly kind: "search";
       readonly trueNearest: readonly Neighbour[];
       readonly k: number;
-      readonly askedAt: Micros;
+      readonly startedAt: Micros;
     };
 
 /** An answer, as its client heard it at time `at`. */
@@ -142,7 +142,7 @@ export class ReadQuality {
       kind: "search",
       trueNearest: findTrueNeighbours(this.#monitor.truth, query, k),
       k,
-      askedAt: at,
+      startedAt: at,
     });
   }
 
@@ -169,8 +169,8 @@ export class ReadQuality {
 
   #judgeSearch(expected: Extract<ExpectedResult, { kind: "search" }>, { answer, source, at }: ReceivedAnswer): boolean {
     if (answer.kind !== "neighbours") return false;
-    const { trueNearest, k, askedAt } = expected;
-    const truthOf = (id: string) => this.#latestAt(id, askedAt);
+    const { trueNearest, k, startedAt } = expected;
+    const truthOf = (id: string) => this.#latestAt(id, startedAt);
     const { cluster } = this.#state.config;
     const judgement = checkSearch(this.#monitor, cluster, { trueNearest, k, truthOf }, answer.neighbours, source);
     const { recall, outdated, ghosts } = judgement;

@@ -87,7 +87,7 @@ export class ReadSources {
   }
 
   #observe(id: ReplicaId, { at, effects }: StepRecord, flight: InFlightMessage | undefined): void {
-    const incarnation = this.#cluster.members[slotOf(id)]?.incarnation;
+    const incarnation = this.#cluster.replicas[slotOf(id)]?.incarnation;
     let coordinator = this.#coordinators.get(id);
     if (coordinator === undefined || coordinator.incarnation !== incarnation) {
       coordinator = { incarnation, openRequests: [], newestRound: -1 };
@@ -157,7 +157,7 @@ export class ReadSources {
     const rules = quorumRulesOf(
       { ...this.#cluster.config.cluster, readPolicy: "quorum" },
       committedMembers(this.#cluster),
-      { excluded: this.#cluster.members.find((member) => member.id === id)?.conditions.excluded },
+      { excluded: this.#cluster.replicas.find((replica) => replica.id === id)?.conditions.excluded },
     );
     const countedReplicas = rules
       .readQuorum(id)

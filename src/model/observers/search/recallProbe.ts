@@ -5,7 +5,7 @@
 import type { Micros } from "../../../base/units.ts";
 import { type CatalogueItem, modelInUse } from "../../client/workload.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import type { Embedding, Item, Neighbour } from "../../protocol/item.ts";
 import { type EmbeddingModel, embedWithModel } from "../../vector/embeddingModels.ts";
 import { compareToCurrentTruth, type GroundTruth, isNewerThanTruth, itemIn, itemsIn } from "../groundTruth.ts";
@@ -133,9 +133,9 @@ class Probe {
   }
 
   /** Recall by slot, as {@link recallNow} returns it. */
-  measure({ members }: ClusterView, truth: GroundTruth): readonly number[] {
+  measure({ replicas }: ClusterView, truth: GroundTruth): readonly number[] {
     if (!this.#expectedTopK.catchUp()) this.#expectedTopK = this.#expectedTopKOf(truth);
-    const recall = members.map((member, slot) => this.#measureReplica(member, slot, truth));
+    const recall = replicas.map((replica, slot) => this.#measureReplica(replica, slot, truth));
     this.#expectedTopK.lists.markClean();
     return recall;
   }
@@ -152,8 +152,8 @@ class Probe {
     );
   }
 
-  #measureReplica(member: Member, slot: number, truth: GroundTruth): number {
-    const mirror = this.#mirrorOf(member);
+  #measureReplica(replica: ReplicaRecord, slot: number, truth: GroundTruth): number {
+    const mirror = this.#mirrorOf(replica);
     if (mirror === undefined) {
       this.#probeResults[slot] = undefined;
       return Number.NaN;
@@ -163,14 +163,14 @@ class Probe {
     this.#probeResults[slot] = probeResult;
     const replicaLists = probeResult.topK.lists;
     if (this.#expectedTopK.lists.hasDirtyQuery || replicaLists.hasDirtyQuery || probeResult.lacking.includes(1)) {
-      probeResult.recall = this.#recall(probeResult, member, truth);
+      probeResult.recall = this.#recall(probeResult, replica, truth);
     }
     replicaLists.markClean();
     return probeResult.recall;
   }
 
   /** Recall over all queries. Only queries whose nearest items may have changed are counted again. */
-  #recall(probeResult: ReplicaProbeResult, member: Member, acknowledged: GroundTruth): number {
+  #recall(probeResult: ReplicaProbeResult, replica: ReplicaRecord, acknowledged: GroundTruth): number {
     const expectedLists = this.#expectedTopK.lists;
     const replicaLists = probeResult.topK.lists;
     const { hits, lacking } = probeResult;
@@ -183,7 +183,7 @@ class Probe {
         lacking[query] = Number(hitCount < expectedCount);
         hits[query] =
           hitCount < expectedCount
-            ? hitCount + this.#countUnconfirmed(query, probeResult, member, acknowledged)
+            ? hitCount + this.#countUnconfirmed(query, probeResult, replica, acknowledged)
             : hitCount;
       }
       expectedTotal += expectedCount;
@@ -193,7 +193,12 @@ class Probe {
   }
 
   /** Number of acknowledged items that a replica lacks only because of newer writes. */
-  #countUnconfirmed(query: number, { mirror, topK }: ReplicaProbeResult, { disk }: Member, truth: GroundTruth): number {
+  #countUnconfirmed(
+    query: number,
+    { mirror, topK }: ReplicaProbeResult,
+    { disk }: ReplicaRecord,
+    truth: GroundTruth,
+  ): number {
     const neighboursIn = (lists: IncrementalTopK): readonly Neighbour[] =>
       lists
         .nearest(query)
@@ -243,22 +248,22 @@ export function recallNow(
 }
 
 /** Live replicas whose `recall` is NaN: their stores differ from their disks. */
-export function replicasThatDiffer({ members }: ClusterView, recall: readonly number[]): readonly Member[] {
-  return members.filter(({ alive }, slot) => alive && Number.isNaN(recall[slot]));
+export function replicasThatDiffer({ replicas }: ClusterView, recall: readonly number[]): readonly ReplicaRecord[] {
+  return replicas.filter(({ alive }, slot) => alive && Number.isNaN(recall[slot]));
 }
 
 /** For each replica, the incarnation for which a mismatch between its items and its disk was last reported. */
-const reportedIncarnations = new WeakMap<Member, number>();
+const reportedIncarnations = new WeakMap<ReplicaRecord, number>();
 
 /** Adds a sample of every replica's recall, and reports live replicas without one: their store and disk differ. */
 export function takeRecall(outbox: Outbox, truth: GroundTruth, cluster: ClusterView, at: Micros): void {
   if (at <= outbox.known.sampleAt) return;
   const recall = recallNow(cluster, truth);
   bufferRecallSample(outbox, { at, recall });
-  for (const member of replicasThatDiffer(cluster, recall)) {
-    if (reportedIncarnations.get(member) === member.incarnation) continue;
-    reportedIncarnations.set(member, member.incarnation);
-    reportToAll(outbox, cluster, at, { kind: "storeDiffers", replicaId: member.id });
+  for (const replica of replicasThatDiffer(cluster, recall)) {
+    if (reportedIncarnations.get(replica) === replica.incarnation) continue;
+    reportedIncarnations.set(replica, replica.incarnation);
+    reportToAll(outbox, cluster, at, { kind: "storeDiffers", replicaId: replica.id });
   }
 }
 

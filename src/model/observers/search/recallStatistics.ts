@@ -84,14 +84,14 @@ export class RecallProbe {
   }
 
   report(): RecallReport {
-    const { members, config } = this.#state;
+    const { replicas, config } = this.#state;
     return {
       k: config.workload.k,
       queries: probeQueries(this.#state),
       ...this.#overall.summary(),
       ...(this.#ifRefreshed && { ifRefreshed: this.#ifRefreshed.summary() }),
       replicas: Object.fromEntries(
-        members.map(({ id }, slot) => [nameOf(id), this.#replicas[slot]?.summary() ?? { mean: null, least: null }]),
+        replicas.map(({ id }, slot) => [nameOf(id), this.#replicas[slot]?.summary() ?? { mean: null, least: null }]),
       ),
     };
   }

@@ -122,9 +122,9 @@ export function checkSearch(
       : compareToTruth(truth, id, version, truthAtRequest) > 0;
   };
   const presenceOf = (item: Neighbour) => presenceWhenAnswered(answerer, source, item);
-  const hits = trueNearest.filter(isFound).length;
+  const hitCount = trueNearest.filter(isFound).length;
   const excusedCount =
-    hits === trueNearest.length
+    hitCount === trueNearest.length
       ? 0
       : displacedByNewerWrites({ trueNearest, k, neighbours, isUnconfirmed, presenceOf }).length;
   const absentItems = trueNearest.filter((item) => !resultById.has(item.id) && hasPlaceFor(neighbours, k, item));
@@ -136,7 +136,7 @@ export function checkSearch(
   const isSkipped = (item: Neighbour) => (isApproximate || truth.isMixed) && presenceOf(item) === passesOver;
   const missing = absentItems.filter((item) => presenceOf(item) !== "ahead" && !isSkipped(item));
   return {
-    recall: trueNearest.length === 0 ? 1 : (hits + excusedCount) / trueNearest.length,
+    recall: trueNearest.length === 0 ? 1 : (hitCount + excusedCount) / trueNearest.length,
     outdated: outdatedResults.filter(({ id }) => truthOf(id)?.deleted === false),
     ghosts: outdatedResults.filter(({ id }) => truthOf(id)?.deleted === true),
     missing,

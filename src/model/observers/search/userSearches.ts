@@ -13,7 +13,7 @@ import type { Disk, RequestId } from "../../protocol/replication/log.ts";
 import type { Effect } from "../../protocol/replication/step.ts";
 import type { UserSearch, UserSearchHit } from "../../protocol/requests/receipt.ts";
 import { itemOf } from "../../replica/itemStore.ts";
-import { entryAt, logEnd } from "../../replica/log.ts";
+import { entryAt, lastLogVersion } from "../../replica/log.ts";
 import { findTrueNearestItems, findTrueNeighbours, type GroundTruth, isNewerThanTruth } from "../groundTruth.ts";
 import {
   type AnswererState,
@@ -68,7 +68,7 @@ export function trackUserSearch(
     policy: settings.readPolicy,
     kind: kindOfCluster(settings),
     quorumSize: effectiveReadPolicy(settings) === "quorum" ? settings.readQuorum : 1,
-    askedAt: cluster.now,
+    startedAt: cluster.now,
     trueNearest: findTrueNeighbours(truth, query, k),
     items: findTrueNearestItems(truth, query, k).map(({ item }) => item),
     truthsAtRequest: new Map(),
@@ -114,9 +114,9 @@ function findOnDisk(disk: Disk, neighbour: Neighbour): Item | undefined {
 }
 
 /** Call this when the reply leaves: by its arrival, a write or a snapshot may have replaced these versions. */
-function keepReturnedItems({ members }: ClusterView, { items }: UserSearchState, answer: ClientAnswer): void {
+function keepReturnedItems({ replicas }: ClusterView, { items }: UserSearchState, answer: ClientAnswer): void {
   if (answer.kind !== "answered" || answer.answer.kind !== "neighbours") return;
-  const sources = [...members.filter(({ id }) => id === answer.answeredBy), ...members];
+  const sources = [...replicas.filter(({ id }) => id === answer.answeredBy), ...replicas];
   for (const neighbour of answer.answer.neighbours) {
     let item: Item | undefined;
     for (const { disk } of sources) item ??= findOnDisk(disk, neighbour);
@@ -129,9 +129,9 @@ function followSent(cluster: ClusterView, search: UserSearchState, id: ReplicaId
   if (message.kind === "readProbe" && isOpen && matchesQuery(search, message.question)) {
     search.coordinator = id;
     search.readId = message.readId;
-    const localMember = cluster.members.find((member) => member.id === id);
-    if (localMember !== undefined)
-      addPart(search, { replicaId: id, logEnd: logEnd(localMember.disk), applied: undefined });
+    const localReplica = cluster.replicas.find((replica) => replica.id === id);
+    if (localReplica !== undefined)
+      addPart(search, { replicaId: id, lastLogVersion: lastLogVersion(localReplica.disk), applied: undefined });
   } else if (message.kind === "readWait" && search.coordinator === id && search.readId === message.readId) {
     search.waitedFor = message.target;
   } else if (message.kind === "clientReply" && message.requestId === search.attemptId) {
@@ -153,7 +153,7 @@ export function trackSearchAtReplica(
     if (flight === undefined || search.coordinator !== id || !isReplica(flight.from)) continue;
     const { message, from } = flight;
     if (message.kind !== "readProbeReply" || message.readId !== search.readId) continue;
-    addPart(search, { replicaId: from, logEnd: message.result.logEnd, applied: message.result.applied });
+    addPart(search, { replicaId: from, lastLogVersion: message.result.logEnd, applied: message.result.applied });
   }
 }
 
@@ -172,7 +172,7 @@ function recordAnswer(
   search.outcome = neighbours.length === 0 ? "empty" : "answered";
   search.answeredBy = answer.answeredBy;
   search.appliedTo = answer.appliedTo;
-  search.latency = timeBetween(search.askedAt, at);
+  search.latency = timeBetween(search.startedAt, at);
   const { trueNearest, k, truthsAtRequest } = search;
   const truthOf = (id: string) => (truthsAtRequest.has(id) ? truthsAtRequest.get(id) : latestAcknowledged(truth, id));
   const judgement = checkSearch(answerer, cluster.config.cluster, { trueNearest, k, truthOf }, neighbours, answer);
@@ -200,9 +200,9 @@ function isFault(fault: UserSearchHit["fault"]): boolean {
 }
 
 /** True if the newest acknowledged write of the item `id` is lost, and was acknowledged before the search was asked. */
-function isLost({ latestById }: GroundTruth, { askedAt }: UserSearchState, id: string): boolean {
+function isLost({ latestById }: GroundTruth, { startedAt }: UserSearchState, id: string): boolean {
   const write = latestById.get(id)?.write;
-  return write?.isLost === true && write.acknowledgedAt <= askedAt;
+  return write?.isLost === true && write.acknowledgedAt <= startedAt;
 }
 
 /** Keeps an item's newest acknowledged version for open searches. Call this before a newer one is acknowledged. */

@@ -6,23 +6,23 @@ import type { InFlightMessage } from "../../cluster/world.ts";
 import { summarizeMessage } from "../../protocol/network/messageSummary.ts";
 import { type Message, shapeOf } from "../../protocol/network/messages.ts";
 import { countVotesToElect } from "../../protocol/replication/quorumSizes.ts";
-import type { CheckedState, StepRecord } from "../../protocol/replication/replicaWork.ts";
+import type { RaftStateSummary, StepRecord } from "../../protocol/replication/replicaWork.ts";
 import type { ReplicaInput } from "../../protocol/replication/step.ts";
 import type { ClusterStep, CountedEntry, LogStep, StepMessage } from "../../protocol/steps/steps.ts";
 import { effectiveMembers } from "../../replica/configurations.ts";
 import { storedIndex } from "../../replica/diskSync.ts";
-import { logEnd, termAt } from "../../replica/log.ts";
+import { lastLogVersion, termAt } from "../../replica/log.ts";
 import type { ReplicaState } from "../../replica/state.ts";
 
 export interface PreStepState {
-  readonly state: CheckedState;
+  readonly state: RaftStateSummary;
   readonly matchIndexes: ReadonlyMap<Address, LogIndex>;
   readonly inboxDepth: number;
   readonly nextInput: ReplicaInput | undefined;
   readonly deferred: AnyReplica["deferred"];
 }
 
-function pickState({ role, currentTerm, commitIndex, lastApplied }: CheckedState): CheckedState {
+function pickState({ role, currentTerm, commitIndex, lastApplied }: RaftStateSummary): RaftStateSummary {
   return { role, currentTerm, commitIndex, lastApplied };
 }
 
@@ -37,7 +37,7 @@ export function capturePreStepState(replica: AnyReplica): PreStepState {
 }
 
 /** A process that has just started has no followers and no queue. */
-export function captureStartState(status: CheckedState): PreStepState {
+export function captureStartState(status: RaftStateSummary): PreStepState {
   return { state: pickState(status), matchIndexes: new Map(), inboxDepth: 0, nextInput: undefined, deferred: [] };
 }
 
@@ -66,13 +66,13 @@ function examineLog(replica: ReplicaState, before: PreStepState, record: StepRec
     votedFor: replica.votedFor,
     votes: replica.votes.length,
     votesNeeded: outgoing === undefined ? countVotesToElect(voters.length) : undefined,
-    logEnd: logEnd(replica.log),
+    lastLogVersion: lastLogVersion(replica.log),
     appended: record.effects
       .flatMap((effect) => (effect.kind === "persist" && effect.change.kind === "append" ? effect.change.entries : []))
       .map(({ term, index }) => ({ term, logIndex: index })),
     termAtPrevious: content?.kind === "appendEntries" ? termAt(replica.log, content.prevLogIndex) : undefined,
     countedEntry: replica.role === "leader" ? countEntry(replica, before) : undefined,
-    isSyncing: storedIndex(replica) < logEnd(replica.log).logIndex,
+    isSyncing: storedIndex(replica) < lastLogVersion(replica.log).logIndex,
     refusesWrites: replica.conditions.refusesWrites,
     hasResetTimer: replica.electionTimerSetAt === record.at && replica.electionDeadline < NEVER,
   };

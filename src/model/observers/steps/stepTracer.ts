@@ -56,10 +56,10 @@ function changesPicture(step: ClusterStep, isOverview: boolean, hasWaited: boole
 }
 
 function findObstacle(
-  { network, members, controller }: ClusterState,
+  { network, replicas, controller }: ClusterState,
   { from, to }: InFlightMessage,
 ): StepMessage["obstacle"] {
-  if (isReplica(to) ? members[slotOf(to)]?.alive === false : to === CONTROLLER && controller?.status === "down")
+  if (isReplica(to) ? replicas[slotOf(to)]?.alive === false : to === CONTROLLER && controller?.status === "down")
     return "down";
   return network.links.get(linkKey(from, to))?.isDisconnected ? "cut" : undefined;
 }
@@ -114,7 +114,7 @@ export class StepTracer {
     };
     addObserver(state, {
       replica: (id: ReplicaId, record, flight) => {
-        const [replica, member] = [replicas.get(id), state.members[slotOf(id)]];
+        const [replica, member] = [replicas.get(id), state.replicas[slotOf(id)]];
         if (replica === undefined || member === undefined) return;
         begin(
           id,

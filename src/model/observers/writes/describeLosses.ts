@@ -11,7 +11,7 @@ interface LossSummary {
   readonly holders: ReadonlySet<number>;
   /** True if some writes are already lost; false if all of them are still waiting to be rolled back. */
   readonly isOver: boolean;
-  readonly replicas: number;
+  readonly replicaCount: number;
 }
 
 /** Names of replicas as a list, like "r1, r2 and r3". */
@@ -20,7 +20,7 @@ function namesOf(slots: readonly number[]): string {
 }
 
 /** A sentence like "5 acknowledged writes are gone: only r1 had them."; empty without losses. */
-export function describeLostWrites({ count, removed, holders, isOver, replicas }: LossSummary): string {
+export function describeLostWrites({ count, removed, holders, isOver, replicaCount }: LossSummary): string {
   if (count === 0) return "";
   const singularSubject = removed === undefined ? "1 acknowledged write" : `The deletion of ${removed}`;
   const subject = count === 1 ? `${singularSubject} is` : `${countWords(count)} acknowledged writes are`;
@@ -28,6 +28,6 @@ export function describeLostWrites({ count, removed, holders, isOver, replicas }
   const pronoun = count === 1 ? "it" : "them";
   const slots = [...holders].sort((a, b) => a - b);
   if (slots.length === 0) return `${lossText}.`;
-  if (slots.length === replicas) return `${lossText}: every replica had ${count === 1 ? "it" : "some of them"}.`;
+  if (slots.length === replicaCount) return `${lossText}: every replica had ${count === 1 ? "it" : "some of them"}.`;
   return `${lossText}: only ${namesOf(slots)} had ${pronoun}.`;
 }

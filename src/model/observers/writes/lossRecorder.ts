@@ -4,7 +4,7 @@ import { keepIfEqual } from "../../../base/equality.ts";
 import { groupBy } from "../../../base/groupBy.ts";
 import type { ReplicaId, Term } from "../../../base/ids.ts";
 import { type Micros, maxTime, micros, minTime } from "../../../base/units.ts";
-import { memberOf } from "../../cluster/applyEffects.ts";
+import { replicaRecordOf } from "../../cluster/applyEffects.ts";
 import { filterReachable, listRunningReplicas } from "../../cluster/quorumHealth.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { InFlightMessage } from "../../cluster/world.ts";
@@ -41,7 +41,7 @@ interface RecordedWrite {
 /** The client has received the acknowledgement of a write. */
 interface Receipt {
   readonly write: RecordedWrite;
-  readonly askedAt: Micros;
+  readonly startedAt: Micros;
   readonly at: Micros;
 }
 
@@ -74,7 +74,8 @@ export class LossRecorder {
 
   constructor(state: ClusterState) {
     this.#state = state;
-    for (const { id, status } of state.members) if (status.role === "leader") this.#leaders.set(status.currentTerm, id);
+    for (const { id, status } of state.replicas)
+      if (status.role === "leader") this.#leaders.set(status.currentTerm, id);
   }
 
   /** The writes that are lost or doomed now, by cause. Their numbers add up to the count in a report. */
@@ -102,8 +103,8 @@ export class LossRecorder {
   }
 
   /** A replica can store a write and lose it again while the acknowledgement still waits for other replicas. */
-  #findCause({ write, askedAt }: Receipt): LossKind {
-    return write.risk ?? this.#findErasure(askedAt) ?? "unknown";
+  #findCause({ write, startedAt }: Receipt): LossKind {
+    return write.risk ?? this.#findErasure(startedAt) ?? "unknown";
   }
 
   #listOverruled(): readonly LossGroup[] {
@@ -140,7 +141,7 @@ export class LossRecorder {
 
   #noteReceipt(at: Micros, { requestId, version, latency }: Extract<ClientEvent, { kind: "writeAcknowledged" }>): void {
     const write = this.#writes.get(keyOf(requestId, version));
-    if (write !== undefined) this.#receipts.set(requestId, { write, askedAt: micros(at - latency), at });
+    if (write !== undefined) this.#receipts.set(requestId, { write, startedAt: micros(at - latency), at });
   }
 
   #noteMessage({ from, message }: InFlightMessage): void {
@@ -172,7 +173,7 @@ export class LossRecorder {
     this.#leaders.set(term, id);
     this.#newestTerm = term;
     this.#newestLeader = id;
-    const [{ truth }, successor] = [monitorOf(this.#state), memberOf(this.#state, id)];
+    const [{ truth }, successor] = [monitorOf(this.#state), replicaRecordOf(this.#state, id)];
     for (const write of this.#writes.values()) {
       write.isGone ||= write.version.term >= term;
       const isKept = !write.isGone && hasEntry(truth, successor, write.version);
@@ -194,8 +195,8 @@ export class LossRecorder {
 
   /** The monitor reports the newest lost write of an item, and counts the older writes that are lost with it. */
   #noteLeaderlessLoss(now: Micros, loss: { readonly requestId: RequestId; readonly to?: Version | undefined }): void {
-    const { at = now, askedAt = now } = this.#receipts.get(loss.requestId) ?? {};
-    const kind = loss.to === undefined ? (this.#findErasure(askedAt) ?? "unknown") : "overwritten";
+    const { at = now, startedAt = now } = this.#receipts.get(loss.requestId) ?? {};
+    const kind = loss.to === undefined ? (this.#findErasure(startedAt) ?? "unknown") : "overwritten";
     const writes = monitorOf(this.#state).lostWrites - countWrites(this.#reportedLosses);
     this.#reportedLosses.push({ kind, writes, from: at, to: at });
   }

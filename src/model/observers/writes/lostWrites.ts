@@ -5,7 +5,7 @@
  */
 import { slotOf } from "../../../base/ids.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import type { UserWriteOutcome } from "../../protocol/requests/receipt.ts";
 import { versionOf } from "../../replica/log.ts";
 import type { GroundTruth } from "../groundTruth.ts";
@@ -24,27 +24,31 @@ export interface LossTracking {
   readonly lostTally: WriteTally;
 }
 
-/** The doomed writes of `member`, from the end of its log back to the last entry that can survive. */
-function listDoomedInLog(truth: GroundTruth, canSurvive: VersionTest, member: Member): readonly AcknowledgedWrite[] {
-  const { entries } = member.disk;
+/** The doomed writes of `replica`, from the end of its log back to the last entry that can survive. */
+function listDoomedInLog(
+  truth: GroundTruth,
+  canSurvive: VersionTest,
+  replica: ReplicaRecord,
+): readonly AcknowledgedWrite[] {
+  const { entries } = replica.disk;
   const lastSurvivor = entries.findLastIndex((entry) => canSurvive(versionOf(entry)));
   const loggedWrites = entries
     .slice(lastSurvivor + 1)
     .reverse()
     .flatMap(({ index, term }) => unsettledAt(truth, index).find((write) => write.version.term === term) ?? []);
-  return lastSurvivor < 0 ? [...loggedWrites, ...listDoomedInSnapshot(truth, canSurvive, member)] : loggedWrites;
+  return lastSurvivor < 0 ? [...loggedWrites, ...listDoomedInSnapshot(truth, canSurvive, replica)] : loggedWrites;
 }
 
-/** The doomed writes that `member` has only as part of its snapshot, newest first. */
+/** The doomed writes that `replica` has only as part of its snapshot, newest first. */
 function listDoomedInSnapshot(
   truth: GroundTruth,
   canSurvive: VersionTest,
-  member: Member,
+  replica: ReplicaRecord,
 ): readonly AcknowledgedWrite[] {
-  const { lastIncludedTerm: term, lastIncludedIndex: logIndex } = member.disk.snapshot;
+  const { lastIncludedTerm: term, lastIncludedIndex: logIndex } = replica.disk.snapshot;
   if (logIndex <= 0 || canSurvive({ term, logIndex })) return [];
   return unsettledWrites(truth)
-    .filter(({ version }) => version.logIndex <= logIndex && hasEntry(truth, member, version) && !canSurvive(version))
+    .filter(({ version }) => version.logIndex <= logIndex && hasEntry(truth, replica, version) && !canSurvive(version))
     .sort((a, b) => b.version.logIndex - a.version.logIndex);
 }
 
@@ -53,9 +57,9 @@ export function doomedByReplica(
   cluster: ClusterView,
   { truth }: Pick<LossTracking, "truth">,
 ): readonly (readonly AcknowledgedWrite[])[] {
-  if (truth.unsettled.size === 0) return cluster.members.map(() => []);
+  if (truth.unsettled.size === 0) return cluster.replicas.map(() => []);
   const canSurvive = createSurvivalTest(cluster, truth);
-  return cluster.members.map((member) => listDoomedInLog(truth, canSurvive, member));
+  return cluster.replicas.map((replica) => listDoomedInLog(truth, canSurvive, replica));
 }
 
 /**
@@ -63,11 +67,11 @@ export function doomedByReplica(
  * the number of older writes, of which nothing else is known.
  */
 export function dropLostSettledWrites(
-  { members }: ClusterView,
+  { replicas }: ClusterView,
   truth: GroundTruth,
 ): { readonly newest: readonly AcknowledgedWrite[]; readonly older: WriteTally } {
-  const current = members.filter(({ id }) => truth.slots.includes(slotOf(id)));
-  const isKept: VersionTest = (version) => current.some((member) => hasEntry(truth, member, version));
+  const current = replicas.filter(({ id }) => truth.slots.includes(slotOf(id)));
+  const isKept: VersionTest = (version) => current.some((replica) => hasEntry(truth, replica, version));
   if (!truth.areSettledAtRisk || tallySettledUnless(truth, isKept).count === 0) return { newest: [], older: NO_WRITES };
   const newest: AcknowledgedWrite[] = [];
   for (const { write } of truth.latestById.values()) {
@@ -106,12 +110,12 @@ export interface Losses extends WriteTally {
  * together, as soon as one is gone for good, unless that replica still acts as leader and so still serves them.
  */
 function listPendingLosses(
-  { members }: ClusterView,
+  { replicas }: ClusterView,
   byReplica: readonly (readonly AcknowledgedWrite[])[],
 ): readonly AcknowledgedWrite[] {
   const pending = byReplica.filter(
     (writes, slot) =>
-      (members[slot]?.alive && members[slot].status.role === "leader") || !writes.some(({ isLost }) => isLost),
+      (replicas[slot]?.alive && replicas[slot].status.role === "leader") || !writes.some(({ isLost }) => isLost),
   );
   return [...new Set(pending.flat())];
 }
@@ -176,7 +180,7 @@ export function holdersOfAll(truth: GroundTruth, writes: Iterable<AcknowledgedWr
 export function missingWrites(cluster: ClusterView, tracking: LossTracking, acknowledged: number): number {
   const { truth } = tracking;
   const { count, doomed } = computeLosses(cluster, tracking);
-  const live = cluster.members.filter(({ id, alive }) => alive && truth.slots.includes(slotOf(id)));
+  const live = cluster.replicas.filter(({ id, alive }) => alive && truth.slots.includes(slotOf(id)));
   if (live.length === 0) return acknowledged - count;
   if (truth.leaderless !== undefined) {
     const { leaderless } = truth;
@@ -185,7 +189,7 @@ export function missingWrites(cluster: ClusterView, tracking: LossTracking, ackn
   const slots = live.map(({ id }) => slotOf(id));
   const canSurvive = createSurvivalTest(cluster, truth);
   const isOnline: VersionTest = (version) =>
-    canSurvive(version) && live.some((member) => hasEntry(truth, member, version));
+    canSurvive(version) && live.some((replica) => hasEntry(truth, replica, version));
   const settledCount = truth.areSettledAtRisk
     ? tallySettledUnless(truth, isOnline).count - tallyDoomedSettled(cluster, truth).count
     : 0;

@@ -6,7 +6,7 @@
 import { isReplica, type ReplicaId, slotOf } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import type { InFlightMessage, Member } from "../../cluster/world.ts";
+import type { InFlightMessage, ReplicaRecord } from "../../cluster/world.ts";
 import { compareVersions, type Version } from "../../protocol/item.ts";
 import { INBOX_LIMIT } from "../../replica/inbox.ts";
 import { versionOf } from "../../replica/log.ts";
@@ -37,29 +37,33 @@ function listEntries({ id, message }: InFlightMessage): readonly OrphanedEntry[]
 }
 
 /** Notes the entries of a message that has reached a paused replica. */
-export function recordBufferedEntries({ inboxes }: OrphanTracking, member: Member, flight: InFlightMessage): void {
-  const existing = inboxes.get(member.id);
-  const { incarnation } = member;
+export function recordBufferedEntries(
+  { inboxes }: OrphanTracking,
+  replica: ReplicaRecord,
+  flight: InFlightMessage,
+): void {
+  const existing = inboxes.get(replica.id);
+  const { incarnation } = replica;
   const inbox = existing?.incarnation === incarnation ? existing : { incarnation, entries: [] };
   const newest = inbox.entries.at(-1);
   const added = listEntries(flight).filter((entry) => newest === undefined || compareVersions(entry, newest) > 0);
   if (added.length === 0 || inbox.entries.length >= INBOX_LIMIT) return;
   inbox.entries.push(...added);
-  inboxes.set(member.id, inbox);
+  inboxes.set(replica.id, inbox);
 }
 
-/** The entries that `member` has received, but may not have processed yet. */
-export function listBufferedEntries({ inboxes }: OrphanTracking, member: Member): readonly OrphanedEntry[] {
-  const inbox = inboxes.get(member.id);
-  const isWaiting = member.alive && (member.conditions.paused || member.status.inboxDepth > 0);
-  return isWaiting && inbox?.incarnation === member.incarnation ? inbox.entries : [];
+/** The entries that `replica` has received, but may not have processed yet. */
+export function listBufferedEntries({ inboxes }: OrphanTracking, replica: ReplicaRecord): readonly OrphanedEntry[] {
+  const inbox = inboxes.get(replica.id);
+  const isWaiting = replica.alive && (replica.conditions.paused || replica.status.inboxDepth > 0);
+  return isWaiting && inbox?.incarnation === replica.incarnation ? inbox.entries : [];
 }
 
 /** Call it only at a full second, when every replica's status is current. */
-export function forgetProcessedInboxes({ members }: ClusterView, tracking: OrphanTracking): void {
+export function forgetProcessedInboxes({ replicas }: ClusterView, tracking: OrphanTracking): void {
   if (tracking.inboxes.size === 0) return;
-  for (const member of members)
-    if (listBufferedEntries(tracking, member).length === 0) tracking.inboxes.delete(member.id);
+  for (const replica of replicas)
+    if (listBufferedEntries(tracking, replica).length === 0) tracking.inboxes.delete(replica.id);
 }
 
 /**
@@ -68,7 +72,7 @@ export function forgetProcessedInboxes({ members }: ClusterView, tracking: Orpha
  * queue's content depends on the execution mode.
  */
 export function listOrphanedEntries(
-  { queue, members }: ClusterView,
+  { queue, replicas }: ClusterView,
   tracking: OrphanTracking,
   sender?: ReplicaId,
 ): readonly OrphanedEntry[] {
@@ -76,11 +80,11 @@ export function listOrphanedEntries(
   const inFlight = queue.sorted().flatMap((queued) => {
     if (queued.kind !== "message") return [];
     const { id, from, to } = queued;
-    if (!isReplica(to) || members[slotOf(to)]?.alive !== true) return [];
+    if (!isReplica(to) || replicas[slotOf(to)]?.alive !== true) return [];
     return from === sender || knownFlights.has(id) ? listEntries(queued) : [];
   });
-  const bufferedEntries = members.flatMap((member) =>
-    member.id === sender ? [] : listBufferedEntries(tracking, member),
+  const bufferedEntries = replicas.flatMap((replica) =>
+    replica.id === sender ? [] : listBufferedEntries(tracking, replica),
   );
   return [...inFlight, ...bufferedEntries.filter(({ flightId }) => sender !== undefined || knownFlights.has(flightId))];
 }

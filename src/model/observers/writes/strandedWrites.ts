@@ -6,7 +6,7 @@ import { slotOf } from "../../../base/ids.ts";
 import { readControllerFacts } from "../../cluster/controllerFacts.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import { filterReachable, listRunningReplicas } from "../../cluster/quorumHealth.ts";
-import { liveLeader, type Member } from "../../cluster/world.ts";
+import { liveLeader, type ReplicaRecord } from "../../cluster/world.ts";
 import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { Frame } from "../../protocol/frame.ts";
 import { compareVersions } from "../../protocol/item.ts";
@@ -19,28 +19,32 @@ import { listBufferedEntries } from "./orphanedEntries.ts";
 import { isHeldBy, isOnlyInFlight, unsettledWrites } from "./writeDurability.ts";
 
 /** The running replicas that can keep leading or take over, so that their writes are safe. */
-function findViableLeaders(cluster: ClusterView, truth: GroundTruth, leader: Member | undefined): readonly Member[] {
+function findViableLeaders(
+  cluster: ClusterView,
+  truth: GroundTruth,
+  leader: ReplicaRecord | undefined,
+): readonly ReplicaRecord[] {
   const controller = readControllerFacts(cluster);
   const rules = quorumRulesOf(cluster.config.cluster, truth.members, { controller });
   const running = listRunningReplicas(cluster);
-  return cluster.members.filter((member) => {
-    if (!running.includes(member.id)) return false;
-    const side = filterReachable(cluster, member.id, running);
-    if (member.id !== (controller?.assignment.leader ?? leader?.id)) return rules.canFailOver(member.id, side);
+  return cluster.replicas.filter((replica) => {
+    if (!running.includes(replica.id)) return false;
+    const side = filterReachable(cluster, replica.id, running);
+    if (replica.id !== (controller?.assignment.leader ?? leader?.id)) return rules.canFailOver(replica.id, side);
     // The controller may find a successor on any side of a partition.
-    const isKept = rules.canKeepLeading(side, member.id) && rules.canKeepLeading(running, member.id);
+    const isKept = rules.canKeepLeading(side, replica.id) && rules.canKeepLeading(running, replica.id);
     return isKept && meetsQuorum(rules.electionQuorum(), side);
   });
 }
 
-function listMembers({ members }: ClusterView, { slots }: GroundTruth): readonly Member[] {
-  return members.filter(({ id }) => slots.includes(slotOf(id)));
+function listMembers({ replicas }: ClusterView, { slots }: GroundTruth): readonly ReplicaRecord[] {
+  return replicas.filter(({ id }) => slots.includes(slotOf(id)));
 }
 
 /** Returns a test that is true for a replica with the write on its disk or, if no disk has it, in its inbox. */
-function createHolderTest(truth: GroundTruth, write: AcknowledgedWrite): (member: Member) => boolean {
+function createHolderTest(truth: GroundTruth, write: AcknowledgedWrite): (replica: ReplicaRecord) => boolean {
   if (!isOnlyInFlight(truth, write.version)) return ({ id }) => isHeldBy(write, slotOf(id));
-  return (member) => listBufferedEntries(truth, member).some((entry) => compareVersions(entry, write.version) === 0);
+  return (replica) => listBufferedEntries(truth, replica).some((entry) => compareVersions(entry, write.version) === 0);
 }
 
 export function listStrandedWrites(
@@ -53,15 +57,15 @@ export function listStrandedWrites(
   const viableLeaders = findViableLeaders(cluster, truth, leader);
   if (leader !== undefined && viableLeaders.includes(leader)) return [];
   const contenders = findContenders(cluster, truth, leader);
-  const members = listMembers(cluster, truth);
+  const replicas = listMembers(cluster, truth);
   const running = listRunningReplicas(cluster);
   return unsettledWrites(truth).filter((write) => {
     if (write.isLost || doomed.has(write)) return false;
     const candidatesWithoutWrite = contenders.map(({ id }) => id).filter((id) => !isHeldBy(write, slotOf(id)));
-    const canPreserveWrite = (member: Member): boolean =>
-      viableLeaders.includes(member) ||
-      (running.includes(member.id) && filterReachable(cluster, member.id, candidatesWithoutWrite).length > 0);
-    const holders = members.filter(createHolderTest(truth, write));
+    const canPreserveWrite = (replica: ReplicaRecord): boolean =>
+      viableLeaders.includes(replica) ||
+      (running.includes(replica.id) && filterReachable(cluster, replica.id, candidatesWithoutWrite).length > 0);
+    const holders = replicas.filter(createHolderTest(truth, write));
     return candidatesWithoutWrite.length > 0 && holders.length > 0 && !holders.some(canPreserveWrite);
   });
 }
@@ -74,7 +78,7 @@ export function buildStrandedPart(
 ): Pick<Frame, "stranded"> {
   if (writes.length === 0) return {};
   const holders = listMembers(cluster, truth)
-    .filter((member) => writes.some((write) => createHolderTest(truth, write)(member)))
+    .filter((replica) => writes.some((write) => createHolderTest(truth, write)(replica)))
     .map(({ id }) => id);
   return { stranded: { count: writes.length, holders } };
 }

@@ -8,12 +8,12 @@
 
 import type { Address, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
-import { memberOf } from "../../cluster/applyEffects.ts";
+import { replicaRecordOf } from "../../cluster/applyEffects.ts";
 import { canStoreWrites } from "../../cluster/disk.ts";
 import { hasLog } from "../../cluster/replicaRuntime.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
-import type { Member } from "../../cluster/world.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import { announcedMembers } from "../../leaderless/quorums.ts";
 import { linkKey } from "../../network/network.ts";
 import { hasLeader } from "../../protocol/config/clusterTraits.ts";
@@ -39,7 +39,7 @@ interface Leadership {
 function leadershipAfter(
   leadership: Leadership | undefined,
   fact: ReplicaEvent,
-  { incarnation }: Member,
+  { incarnation }: ReplicaRecord,
 ): Leadership | undefined {
   if (fact.kind === "becameLeader") return { incarnation, isDegraded: false, handsOver: false };
   if (leadership === undefined) return undefined;
@@ -62,8 +62,8 @@ function leadershipAfter(
   }
 }
 
-function idsOf(members: readonly Member[]): readonly ReplicaId[] {
-  return members.map(({ id }) => id);
+function idsOf(replicas: readonly ReplicaRecord[]): readonly ReplicaId[] {
+  return replicas.map(({ id }) => id);
 }
 
 /** Follows a cluster from its current time on. */
@@ -85,7 +85,7 @@ export class WriteAccess {
     this.#changedAt = state.now;
     for (const replica of replicas.values()) {
       if (!hasLog(replica) || replica.role !== "leader") continue;
-      const { incarnation } = memberOf(state, replica.id);
+      const { incarnation } = replicaRecordOf(state, replica.id);
       const { isDegraded, handover, takeover } = replica;
       this.#commitIndexes[replica.id] = replica.commitIndex;
       this.#leaderships.set(replica.id, {
@@ -121,25 +121,25 @@ export class WriteAccess {
     if (at !== undefined) this.#onChange(at);
   }
 
-  /** True if `member` could acknowledge a write that reaches it now. */
-  canServe(member: Member): boolean {
-    if (!this.isRunning(member)) return false;
-    return hasLeader(this.#state.config.cluster) ? this.#canLead(member) : this.#canCoordinate(member);
+  /** True if `replica` could acknowledge a write that reaches it now. */
+  canServe(replica: ReplicaRecord): boolean {
+    if (!this.isRunning(replica)) return false;
+    return hasLeader(this.#state.config.cluster) ? this.#canLead(replica) : this.#canCoordinate(replica);
   }
 
   /** Undefined unless the replica's current process has taken office and has not stepped down. */
-  leadershipOf({ id, incarnation }: Member): Leadership | undefined {
+  leadershipOf({ id, incarnation }: ReplicaRecord): Leadership | undefined {
     const leadership = this.#leaderships.get(id);
     return leadership?.incarnation === incarnation ? leadership : undefined;
   }
 
   #trackLeadership(replicaId: ReplicaId, fact: ReplicaEvent): void {
-    const next = leadershipAfter(this.#leaderships.get(replicaId), fact, memberOf(this.#state, replicaId));
+    const next = leadershipAfter(this.#leaderships.get(replicaId), fact, replicaRecordOf(this.#state, replicaId));
     if (next === undefined) this.#leaderships.delete(replicaId);
     else this.#leaderships.set(replicaId, next);
   }
 
-  isRunning({ alive, conditions, disk }: Member): boolean {
+  isRunning({ alive, conditions, disk }: ReplicaRecord): boolean {
     return alive && !conditions.paused && disk.quarantinedUntil === undefined;
   }
 
@@ -148,20 +148,20 @@ export class WriteAccess {
     return links.get(linkKey(a, b))?.isDisconnected !== true && links.get(linkKey(b, a))?.isDisconnected !== true;
   }
 
-  /** Replicas that run and hear `member`, which is among them. */
-  #reachableFrom(member: Member): readonly Member[] {
-    return this.#state.members.filter(
-      (peer) => peer === member || (this.isRunning(peer) && this.areConnected(member.id, peer.id)),
+  /** Replicas that run and hear `replica`, which is among them. */
+  #reachableFrom(replica: ReplicaRecord): readonly ReplicaRecord[] {
+    return this.#state.replicas.filter(
+      (peer) => peer === replica || (this.isRunning(peer) && this.areConnected(replica.id, peer.id)),
     );
   }
 
-  /** The replicas that would store the writes of `member`, which is among them. */
-  listStoringReplicas(member: Member): readonly ReplicaId[] {
-    return idsOf(this.#reachableFrom(member).filter((peer) => peer === member || canStoreWrites(peer)));
+  /** The replicas that would store the writes of `replica`, which is among them. */
+  listStoringReplicas(replica: ReplicaRecord): readonly ReplicaId[] {
+    return idsOf(this.#reachableFrom(replica).filter((peer) => peer === replica || canStoreWrites(peer)));
   }
 
   /** True if `leader` reaches the replicas that it waits for now. */
-  hasWriteQuorum(leader: Member): boolean {
+  hasWriteQuorum(leader: ReplicaRecord): boolean {
     const leadership = this.leadershipOf(leader);
     return (
       leadership !== undefined &&
@@ -169,12 +169,12 @@ export class WriteAccess {
     );
   }
 
-  #canLead(leader: Member): boolean {
+  #canLead(leader: ReplicaRecord): boolean {
     const { handsOver, takesOver } = this.leadershipOf(leader) ?? {};
     return !handsOver && !takesOver && this.hasWriteQuorum(leader);
   }
 
-  #rulesOf(leader: Member, { isDegraded, awaited }: Leadership): QuorumRules {
+  #rulesOf(leader: ReplicaRecord, { isDegraded, awaited }: Leadership): QuorumRules {
     const { cluster } = this.#state.config;
     if (awaited !== undefined) return quorumRulesOf(cluster, this.#state.controller?.assignment.members, { awaited });
     if (this.#state.group === undefined) {
@@ -188,7 +188,7 @@ export class WriteAccess {
     return quorumRulesOf(cluster, effectiveMembers(knowledge), { isDegraded, isChanging });
   }
 
-  #canCoordinate(coordinator: Member): boolean {
+  #canCoordinate(coordinator: ReplicaRecord): boolean {
     const { cluster } = this.#state.config;
     // The replica's conditions already say what the metadata allows, so the rules have nothing to predict.
     const { lacksMetadata, excluded } = coordinator.conditions;
@@ -198,9 +198,9 @@ export class WriteAccess {
   }
 
   /** True if the replicas that a leaderless `coordinator` reaches satisfy these rules. */
-  hasQuorums(coordinator: Member, rules: QuorumRules): boolean {
+  hasQuorums(coordinator: ReplicaRecord, rules: QuorumRules): boolean {
     const reachable = this.#reachableFrom(coordinator);
-    const writableMembers = reachable.filter(({ conditions }) => !conditions.refusesWrites);
-    return rules.canAcknowledge(coordinator.id, idsOf(reachable), idsOf(writableMembers));
+    const writableReplicas = reachable.filter(({ conditions }) => !conditions.refusesWrites);
+    return rules.canAcknowledge(coordinator.id, idsOf(reachable), idsOf(writableReplicas));
   }
 }

@@ -11,10 +11,10 @@ import { listDown } from "../../cluster/controller.ts";
 import { hasData, isDisconnectNoticed, readControllerFacts } from "../../cluster/controllerFacts.ts";
 import { committedMembers } from "../../cluster/membership.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import type { HostedController, Member } from "../../cluster/world.ts";
+import type { HostedController, ReplicaRecord } from "../../cluster/world.ts";
 import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../protocol/config/config.ts";
-import { allowsUncleanElection, silenceLimitOf } from "../../protocol/config/effectiveConfig.ts";
+import { allowsUncleanElection, silenceTimeoutOf } from "../../protocol/config/effectiveConfig.ts";
 import type { ControllerConfig, ControllerFacts } from "../../protocol/controller/controller.ts";
 import { electionTimeOf } from "../../protocol/controller/controllerMembers.ts";
 import {
@@ -43,9 +43,9 @@ interface ObstacleContext {
   readonly cluster: ClusterView;
   readonly access: WriteAccess;
   /** The running replicas that the client reaches. */
-  readonly reachable: readonly Member[];
+  readonly reachable: readonly ReplicaRecord[];
   /** The one among them that is in office. */
-  readonly leader: Member | undefined;
+  readonly leader: ReplicaRecord | undefined;
 }
 
 const NO_REPLICA: readonly Obstacle[] = [{ kind: "noReplica" }];
@@ -60,8 +60,10 @@ function listLeaderObstacles({ access, leader }: ObstacleContext, takeover: Phas
 }
 
 /** A follower that runs but stores no writes has an empty disk, and must copy the data first. */
-function awaitFollower(reachableMembers: readonly Member[], replica: ReplicaId): Obstacle {
-  return reachableMembers.some(({ id }) => id === replica) ? { kind: "catchUp" } : { kind: "followerTimeout", replica };
+function awaitFollower(reachableReplicas: readonly ReplicaRecord[], replica: ReplicaId): Obstacle {
+  return reachableReplicas.some(({ id }) => id === replica)
+    ? { kind: "catchUp" }
+    : { kind: "followerTimeout", replica };
 }
 
 function findMetadataElection({ metadata, config }: ClusterView): readonly Obstacle[] {
@@ -91,8 +93,8 @@ function findLeaderlessObstacles({ cluster, access, reachable }: ObstacleContext
   if (election.length > 0 && canWrite(rules)) return election;
   const awaitedIds = metadata?.unreachable ?? [];
   if (awaitedIds.length > 0 && canWrite(findRules(awaitedIds))) return [...election, { kind: "exclusion" }];
-  const canStore = (member: Member): boolean =>
-    meetsQuorum(rules.writeQuorum(member.id, []), access.listStoringReplicas(member));
+  const canStore = (replica: ReplicaRecord): boolean =>
+    meetsQuorum(rules.writeQuorum(replica.id, []), access.listStoringReplicas(replica));
   return [...election, { kind: coordinators.some(canStore) ? "readQuorum" : "writeQuorum" }];
 }
 
@@ -103,14 +105,15 @@ function findElectionObstacles(context: ObstacleContext): readonly Obstacle[] {
     // The rules predict that a leader will carry on alone if it may, but it has to give up on its follower first.
     const replica = access.hasWriteQuorum(leader)
       ? undefined
-      : cluster.members.find(({ id }) => !access.listStoringReplicas(leader).includes(id))?.id;
+      : cluster.replicas.find(({ id }) => !access.listStoringReplicas(leader).includes(id))?.id;
     const leaderObstacles = listLeaderObstacles(context, "predecessorWait");
     return replica === undefined ? leaderObstacles : [...leaderObstacles, awaitFollower(reachable, replica)];
   }
-  const electable = reachable.filter((member) =>
-    meetsQuorum(rules.electionQuorum(), access.listStoringReplicas(member)),
+  const electable = reachable.filter((replica) =>
+    meetsQuorum(rules.electionQuorum(), access.listStoringReplicas(replica)),
   );
-  const canWrite = (member: Member): boolean => rules.canAcknowledge(member.id, access.listStoringReplicas(member));
+  const canWrite = (replica: ReplicaRecord): boolean =>
+    rules.canAcknowledge(replica.id, access.listStoringReplicas(replica));
   if (electable.some(canWrite)) return [{ kind: "election" }];
   // With more replicas there would be a majority, but writes that wait for all replicas would still stop.
   const voters = committedMembers(cluster).voters.length + 2;
@@ -131,10 +134,10 @@ function findControllerOutage(
   { status, placement }: HostedController,
   config: ControllerConfig,
   { connected, connectedAfterElection = connected }: ControllerFacts,
-  reachableMembers: readonly Member[],
+  reachableReplicas: readonly ReplicaRecord[],
 ): readonly Obstacle[] {
   if (status !== "up") return [{ kind: "controllerDown" }];
-  if (reachableMembers.length > 0 && !reachableMembers.some(({ id }) => connectedAfterElection.includes(id)))
+  if (reachableReplicas.length > 0 && !reachableReplicas.some(({ id }) => connectedAfterElection.includes(id)))
     return [{ kind: placement === undefined ? "controllerDown" : "noControllerMajority" }];
   const { election, leader } = placement?.group ?? {};
   if (placement && !election && leader === undefined) return [{ kind: "noControllerMajority" }];
@@ -161,7 +164,7 @@ function findForbiddingSettings(
     const controller = { assignment: facts.assignment, connected: connectedIds, eligible };
     const rules: QuorumRules = quorumRulesOf(hypotheticalConfig, committedMembers(cluster), { controller });
     return leader === undefined
-      ? reachable.some((member) => rules.canFailOver(member.id, access.listStoringReplicas(member)))
+      ? reachable.some((replica) => rules.canFailOver(replica.id, access.listStoringReplicas(replica)))
       : rules.canAcknowledge(leader.id, access.listStoringReplicas(leader));
   };
   const ineligible = allowsUncleanElection(cluster.config.cluster) ? "lagLimit" : "notInSync";
@@ -210,7 +213,7 @@ function isDropFirst(
     return false;
   if (outage.some(({ kind }) => kind !== "controllerTimeout")) return true;
   return (
-    dropFollowerAfter < Math.min(silenceLimitOf(config), maxLag) &&
+    dropFollowerAfter < Math.min(silenceTimeoutOf(config), maxLag) &&
     !missing.every((id) => isDisconnectNoticed(cluster, id))
   );
 }
@@ -223,7 +226,7 @@ function findControllerObstacles(
 ): readonly Obstacle[] {
   const { access, reachable } = baseContext;
   const leader = reachable.find(
-    (member) => member.id === facts.assignment.leader && access.leadershipOf(member) !== undefined,
+    (replica) => replica.id === facts.assignment.leader && access.leadershipOf(replica) !== undefined,
   );
   const context = { ...baseContext, leader };
   const leaderObstacles = listLeaderObstacles(context, "promotion");
@@ -242,23 +245,23 @@ function findControllerObstacles(
   ];
 }
 
-/** For a client that reaches the running replicas `reachableMembers`, none of which can acknowledge a write. */
+/** For a client that reaches the running replicas `reachableReplicas`, none of which can acknowledge a write. */
 export function findClusterObstacles(
   cluster: ClusterView,
   access: WriteAccess,
-  reachableMembers: readonly Member[],
+  reachableReplicas: readonly ReplicaRecord[],
 ): readonly Obstacle[] {
   const { controller, config } = cluster;
   const facts = readControllerFacts(cluster);
   const context = {
     cluster,
     access,
-    reachable: reachableMembers,
-    leader: reachableMembers.find((member) => access.leadershipOf(member)),
+    reachable: reachableReplicas,
+    leader: reachableReplicas.find((replica) => access.leadershipOf(replica)),
   };
   if (controller && facts && config.cluster.controller)
     return findControllerObstacles(context, controller, config.cluster.controller, facts);
-  if (reachableMembers.length === 0) return NO_REPLICA;
+  if (reachableReplicas.length === 0) return NO_REPLICA;
   return hasLeader(config.cluster) ? findElectionObstacles(context) : findLeaderlessObstacles(context);
 }
 

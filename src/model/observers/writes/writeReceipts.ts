@@ -3,7 +3,13 @@ import type { ReplicaId } from "../../../base/ids.ts";
 import { isInRanges } from "../../../base/rangeSet.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { LogAncestry } from "../../checkers/logAncestry.ts";
-import { MAX_USER_WRITES, type Member, predatesRestore, type UserWrite, type World } from "../../cluster/world.ts";
+import {
+  MAX_USER_WRITES,
+  predatesRestore,
+  type ReplicaRecord,
+  type UserWrite,
+  type World,
+} from "../../cluster/world.ts";
 import type { ClientEvent } from "../../protocol/events/events.ts";
 import { compareVersions, type Version } from "../../protocol/item.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
@@ -122,13 +128,13 @@ export function hasWrite(lineage: LogAncestry, disk: Disk, id: string, version: 
 
 /** The receipt of a write as a frame shows it, with the replicas that have the write now. */
 export function receiptFrame(
-  state: Pick<World, "members" | "backups">,
+  state: Pick<World, "replicas" | "backups">,
   lineage: LogAncestry,
   receipt: ReceiptRecord,
 ): Receipt {
   const { write, isLost, redirects, version, latency, rolledBack } = receipt;
-  const { requestId, clientId, operation, askedAt, outcome } = write;
-  const isStoredOn = ({ disk }: Member) => {
+  const { requestId, clientId, operation, startedAt, outcome } = write;
+  const isStoredOn = ({ disk }: ReplicaRecord) => {
     if (version === undefined) return false;
     const { leaderlessDisk } = disk;
     return isLost && leaderlessDisk !== undefined
@@ -136,9 +142,9 @@ export function receiptFrame(
       : hasWrite(lineage, disk, operation.id, version);
   };
   return {
-    ...{ requestId, clientId, operation, askedAt, redirects, version, latency },
+    ...{ requestId, clientId, operation, startedAt, redirects, version, latency },
     outcome: isLost ? "lost" : receipt.isDiscarded ? "discarded" : outcome,
-    storedOn: state.members.filter(isStoredOn).map(({ id }) => id),
+    storedOn: state.replicas.filter(isStoredOn).map(({ id }) => id),
     rolledBack: [...rolledBack].sort((a, b) => a - b),
     ...(outcome === "failed" && receipt.lacksMetadata && { lacksMetadata: true }),
     ...(predatesRestore(state, write) && { predatesRestore: true }),

@@ -123,11 +123,11 @@ export class WriteRecorder {
         acknowledgement.loss = reportedWrite.loss;
       return;
     }
-    const members = this.#state.members.filter(({ id }) => truth.slots.includes(slotOf(id)));
+    const replicas = this.#state.replicas.filter(({ id }) => truth.slots.includes(slotOf(id)));
     for (const acknowledgement of keptWrites) {
       const isDiscarded =
         acknowledgement.entryId !== undefined && isInRanges(discarded.abandoned, acknowledgement.entryId);
-      if (!isDiscarded && !members.some((member) => hasEntry(truth, member, acknowledgement.version)))
+      if (!isDiscarded && !replicas.some((replica) => hasEntry(truth, replica, acknowledgement.version)))
         acknowledgement.loss = { moment: undefined, isOverwritten: false };
     }
   }

@@ -327,4 +327,4 @@ export function memberCount({ cluster, shards }: Pick<RunConfig, "cluster" | "sh
 export const MODEL_VERSION = 11;
 
 /** The largest number of replicas that the page offers. */
-export const MAX_INTERFACE_REPLICAS = 9;
+export const MAX_UI_REPLICAS = 9;

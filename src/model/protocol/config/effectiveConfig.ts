@@ -2,7 +2,7 @@
 
 import { majorityOf, type ReplicaId, replicaId, term } from "../../../base/ids.ts";
 import { addTime, type Micros, maxTime, micros, minTime, NEVER, seconds, ZERO } from "../../../base/units.ts";
-import type { Assignment, ControllerConfig } from "../controller/controller.ts";
+import type { ControllerConfig, RoleAssignment } from "../controller/controller.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../leaderless/leaderless.ts";
 import type { MetadataConfig } from "../leaderless/metadata.ts";
 import { initialMembers } from "../membership/membership.ts";
@@ -173,7 +173,7 @@ export function replicasToCommit(config: ClusterConfig, voters = config.replicaC
 }
 
 /** The delay before a silent replica is replaced; undefined without healing. */
-export function healingTime(config: Pick<RunConfig, "cluster" | "shards">): Micros | undefined {
+export function repairDelayOf(config: Pick<RunConfig, "cluster" | "shards">): Micros | undefined {
   return supports("healing", config) ? config.shards?.healAfter : undefined;
 }
 
@@ -196,7 +196,7 @@ export function allowsUncleanElection(config: ClusterConfig): boolean {
 }
 
 /** The controller's assignment at time 0. */
-export function firstAssignmentOf(config: ClusterConfig): Assignment {
+export function firstAssignmentOf(config: ClusterConfig): RoleAssignment {
   const leader = config.initialLeader ?? replicaId(1);
   const members = initialMembers(config.replicaCount);
   const followers = members.voters.filter((id) => id !== leader).slice(0, replicasToAcknowledge(config) - 1);
@@ -216,7 +216,7 @@ export function restartTimeOf({ restartTime }: Pick<ClusterConfig, "restartTime"
 }
 
 /** The time from a replica's last ping until the controller declares it down. */
-export function silenceLimitOf({ failoverAfter, silenceFrom, pingInterval }: ControllerConfig): Micros {
+export function silenceTimeoutOf({ failoverAfter, silenceFrom, pingInterval }: ControllerConfig): Micros {
   return silenceFrom === "missedPing" ? addTime(failoverAfter, pingInterval) : failoverAfter;
 }
 

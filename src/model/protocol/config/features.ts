@@ -32,12 +32,12 @@ export function findProtocolGap(feature: Feature, cluster: ClusterShape["cluster
 }
 
 /** Considers only whether the cluster is sharded, whatever its protocol is. */
-export function findShardingGap(feature: Feature, { cluster, shards }: ClusterShape): FeatureGap | undefined {
+export function findShardingConflict(feature: Feature, { cluster, shards }: ClusterShape): FeatureGap | undefined {
   return findGapIn(feature, shards === undefined ? "unsharded" : "sharded", cluster);
 }
 
 export function findFeatureGap(feature: Feature, config: ClusterShape): FeatureGap | undefined {
-  return findShardingGap(feature, config) ?? findProtocolGap(feature, config.cluster);
+  return findShardingConflict(feature, config) ?? findProtocolGap(feature, config.cluster);
 }
 
 export function whyUnsupported(feature: Feature, config: ClusterShape): string | undefined {

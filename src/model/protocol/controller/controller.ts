@@ -82,7 +82,7 @@ export const DEFAULT_CONTROLLER: ControllerConfig = {
 };
 
 /** The controller's record of a cluster or shard. */
-export interface Assignment {
+export interface RoleAssignment {
   /** Grows with every change. A request applies only to the version that it names. */
   readonly version: number;
   readonly term: Term;
@@ -121,7 +121,7 @@ export interface Ping {
 /** Answers a ping. After a change, the controller also sends one to every other responsive replica. */
 export interface PingReply {
   readonly kind: "pingReply";
-  readonly assignment: Assignment;
+  readonly assignment: RoleAssignment;
   readonly down: readonly ReplicaId[];
   /** Echoes the receiver's last ping. A lease counts from this time. */
   readonly pingSentAt: Micros;
@@ -204,7 +204,7 @@ export interface ControllerGroupView {
 
 /** What the quorum rules need to know about the controller. */
 export interface ControllerFacts {
-  readonly assignment: Pick<Assignment, "leader" | "inSync">;
+  readonly assignment: Pick<RoleAssignment, "leader" | "inSync">;
   /** The replicas, running or not, whose links to and from the controller work. Empty unless the controller is up. */
   readonly connected: readonly ReplicaId[];
   /**
@@ -245,7 +245,7 @@ export interface ControllerFrame extends ControllerFacts {
   readonly group?: ControllerGroupView | undefined;
   /** Only with sticky clients. */
   readonly heldClients?: readonly HeldClient[];
-  readonly assignment: Assignment;
+  readonly assignment: RoleAssignment;
   /** The replicas that the controller believes to be down. */
   readonly down: readonly ReplicaId[];
   /** The timeouts that will run out unless something is repaired, soonest first. */

@@ -31,7 +31,7 @@ export interface ReplicaStateAfterEvent {
   readonly leader: ReplicaId | undefined;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
-  readonly logEnd: Version;
+  readonly lastLogVersion: Version;
   /** Time at which the replica's election timer was last set. */
   readonly timerSetAt: Micros;
   /** The replicas that writes wait for. Only a leader with a controller has this and the next field. */

@@ -2,7 +2,7 @@
 import type { Address, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ClusterConfig } from "../config/config.ts";
-import type { Assignment } from "../controller/controller.ts";
+import type { RoleAssignment } from "../controller/controller.ts";
 import type { ItemPayload, Operation, Version } from "../item.ts";
 import type { MessageSummary } from "../network/messageSummary.ts";
 import type { Disk } from "../replication/log.ts";
@@ -28,7 +28,7 @@ export interface DataRecord {
   readonly version?: Version | undefined;
   readonly voters?: readonly ReplicaId[];
   /** The recipient of a hint. */
-  readonly to?: ReplicaId;
+  readonly recipient?: ReplicaId;
 }
 
 /** A few of `total` records. */
@@ -40,7 +40,7 @@ export interface RecordList {
 /** A message's summary, and the parts that the summary omits. */
 export interface MessageContents {
   readonly summary: MessageSummary;
-  readonly carried?: RecordList;
+  readonly payload?: RecordList;
   readonly k?: number;
   /** The log position that a read needs, or that an answer reflects. */
   readonly position?: Version;
@@ -56,7 +56,7 @@ export type MessageFate =
 export interface InspectedReplica extends Pick<Disk, "currentTerm" | "votedFor"> {
   /** Undefined while the replica is down. */
   readonly status: ReplicaStatus | undefined;
-  readonly logEnd: Version;
+  readonly lastLogVersion: Version;
   readonly snapshotIndex: number;
   /** The log entries or, without a log, the written versions, newest first. */
   readonly stored: RecordList;
@@ -76,7 +76,7 @@ export interface Inspection {
   readonly process: "up" | "down" | "paused";
   readonly replica: InspectedReplica | undefined;
   readonly client: { readonly believedLeader: ReplicaId; readonly awaited: readonly number[] } | undefined;
-  readonly assignment: Assignment | undefined;
+  readonly assignment: RoleAssignment | undefined;
   readonly message: MessageContents | undefined;
   /** Undefined once the run has forgotten the message. Only a chronicle can tell its fate then. */
   readonly outcome: MessageFate | undefined;

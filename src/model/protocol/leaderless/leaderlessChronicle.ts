@@ -20,11 +20,11 @@ export interface StampedWrite {
   readonly clockAhead: Micros;
 }
 
-/** The embedding model of a search, and the number of the replica's `items` that the other model has embedded. */
+/** The embedding model of a search, and the number of the replica's items that the other model has embedded. */
 export interface EmbeddingModelMix {
   readonly queryModel: 1 | 2;
   readonly otherModelCount: number;
-  readonly items: number;
+  readonly itemCount: number;
 }
 
 /**

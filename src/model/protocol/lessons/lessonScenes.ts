@@ -336,7 +336,7 @@ export type PlanScenes = (
 /**
  * Calls `work` with a function that plans the scenes of many runs on one dataset. Rejects when `signal` is aborted.
  */
-export type PlanMany = (
+export type PlanLessons = (
   dataset: DatasetName,
   work: (plan: PlanScenes) => Promise<void>,
   signal: AbortSignalLike,

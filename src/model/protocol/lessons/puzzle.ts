@@ -42,7 +42,7 @@ export interface GoalReading {
 export interface PuzzleOutcome {
   /** Readings from the beginning of the puzzle to its end. The last one is judged. */
   readonly readings: readonly GoalReading[];
-  readonly moves: number;
+  readonly moveCount: number;
   /** Describes the rule that the moves violate, if any. */
   readonly ruleViolation: string | undefined;
   readonly isSolved: boolean;

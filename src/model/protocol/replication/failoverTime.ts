@@ -5,7 +5,7 @@ import {
   electionTimeoutOf,
   fetchTimeoutOf,
   metadataOf,
-  silenceLimitOf,
+  silenceTimeoutOf,
   waitsForPredecessor,
 } from "../config/effectiveConfig.ts";
 import type { ControllerConfig } from "../controller/controller.ts";
@@ -13,7 +13,7 @@ import { findReelectionTime } from "../controller/controllerMembers.ts";
 
 /** The longest that a working controller waits before it replaces a silent leader. The Liveness check allows as long. */
 export function findAppointmentDelay(controller: ControllerConfig): Micros {
-  return silenceLimitOf(controller);
+  return silenceTimeoutOf(controller);
 }
 
 /** Includes the controller's own election, because its leading member may fail together with the leader. */

@@ -12,7 +12,7 @@ export interface LogCell {
   /** True for an acknowledged write that the leader with the highest term does not have. */
   readonly isDoomed: boolean;
   /** Number of voters that the entry names, if it is a configuration. */
-  readonly voters?: number;
+  readonly voterCount?: number;
 }
 
 /** Consecutive log entries with the same term. Both ends are included. */

@@ -24,7 +24,7 @@ export interface StepRecord {
 }
 
 /** The part of a replica's state that the safety properties are about, apart from the log, which is on the disk. */
-export interface CheckedState {
+export interface RaftStateSummary {
   readonly role: Role;
   readonly currentTerm: Term;
   readonly commitIndex: LogIndex;
@@ -32,7 +32,7 @@ export interface CheckedState {
 }
 
 /** The state that is checked for the safety properties, and the delay of a replica that has too much work. */
-export interface ObservedState extends CheckedState {
+export interface ObservedState extends RaftStateSummary {
   /** Time that the next input has to wait because the replica is busy. */
   readonly queueDelay: Micros;
 }

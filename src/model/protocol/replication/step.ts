@@ -31,7 +31,7 @@ export interface FaultConditions {
   /** Time that is added to the cluster's `diskSync` on this replica. */
   readonly extraDiskSync: Micros;
   /** Time that messages to and from the replica take longer, because it is far away; absent while it is not. */
-  readonly distance?: Micros;
+  readonly extraLatency?: Micros;
   /** With `metadata`: set while the replica cannot reach its leader. */
   readonly lacksMetadata?: boolean;
   /** With `neededToStart`: set while the replica has not reached that leader since its process began. */
@@ -64,7 +64,7 @@ const CONDITION_TRAITS: Readonly<Record<keyof FaultConditions, ConditionTraits>>
   clockDrift: { impairsWrites: false, staysWithReplica: false },
   clockSince: { impairsWrites: false, staysWithReplica: false },
   extraDiskSync: { impairsWrites: false, staysWithReplica: false },
-  distance: { impairsWrites: true, staysWithReplica: false },
+  extraLatency: { impairsWrites: true, staysWithReplica: false },
   lacksMetadata: { impairsWrites: false, staysWithReplica: false },
   isStarting: { impairsWrites: false, staysWithReplica: false },
   excluded: { impairsWrites: false, staysWithReplica: false },
@@ -147,7 +147,7 @@ export interface IndexRebuild {
   readonly startedAt: Micros;
   readonly readyAt: Micros;
   /** Number of items to insert, including those that are already inserted. */
-  readonly items: number;
+  readonly itemCount: number;
   /** Time since which the rebuild has stood still because the replica is paused. */
   readonly pausedAt?: Micros;
 }

@@ -11,7 +11,7 @@ export interface OperationFrame {
   readonly operation: "put" | "delete" | "get" | "search";
   readonly target: ReplicaId;
   readonly id: string;
-  readonly askedAt: Micros;
+  readonly startedAt: Micros;
   readonly outcome: "open" | "acknowledged" | "answered" | "empty" | "unknown" | "failed";
   readonly endedAt: Micros | undefined;
 }
@@ -43,7 +43,7 @@ export interface ClientFrame {
   readonly region?: string;
   readonly believedLeader: ReplicaId;
   /** The replica that gets the client's next read, unless the read policy requires the leader. */
-  readonly readsAt: ReplicaId;
+  readonly readReplica: ReplicaId;
   /** The replicas from which the client's open writes wait for an answer, and the replica that gets the next write. */
   readonly writesTo: readonly ReplicaId[];
   /** The client's last acknowledged write, which answers under the session read policy have to include. */

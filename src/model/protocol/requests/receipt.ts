@@ -9,7 +9,7 @@ export interface Receipt {
   readonly requestId: RequestId;
   readonly clientId: ClientId;
   readonly operation: WriteOperation;
-  readonly askedAt: Micros;
+  readonly startedAt: Micros;
   readonly outcome: "pending" | "acknowledged" | "unknown" | "failed" | "lost" | "discarded";
   /** Number of replicas that refused the write and named another replica. */
   readonly redirects: number;
@@ -64,7 +64,7 @@ export interface UserSearch {
   readonly policy: ReadPolicy;
   /** The kind of the cluster. Without a leader, `quorumSize` answers are merged whatever the read policy is. */
   readonly kind: ClusterKind;
-  readonly askedAt: Micros;
+  readonly startedAt: Micros;
   readonly outcome: "pending" | "answered" | "empty" | "unanswered" | "skipped";
   /** Replicas that the client asked, in the order of asking. */
   readonly sentTo: readonly ReplicaId[];
@@ -72,7 +72,7 @@ export interface UserSearch {
   readonly coordinator: ReplicaId | undefined;
   readonly parts: readonly {
     readonly replicaId: ReplicaId;
-    readonly logEnd: Version;
+    readonly lastLogVersion: Version;
     /** The last version that the replica had applied when it took part; undefined for the coordinator. */
     readonly applied: Version | undefined;
   }[];

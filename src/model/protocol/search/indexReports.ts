@@ -63,9 +63,9 @@ export interface PathStep extends PathNode {
   /** True for a node whose item was deleted or replaced; searches only pass through it. */
   readonly isDead: boolean;
   /** The position of the step that led to this node; undefined at the entry point. */
-  readonly from: number | undefined;
+  readonly parentStep: number | undefined;
   /** The neighbours whose similarity was computed here. Steps list none once the path has {@link MAX_PATH_LINKS}. */
-  readonly checked: readonly PathNode[];
+  readonly scoredNodes: readonly PathNode[];
 }
 
 /** The path of one search through the layers of a replica's index. */

@@ -47,7 +47,7 @@ export interface RebuildEvent extends Omit<Rebuild, "phase"> {
 
 /** How many failures a shard is away from losing its quorum. */
 export interface QuorumHealth {
-  readonly voters: number;
+  readonly voterCount: number;
   /** The running voters that the leader reaches or, if they are no majority, that the best-connected voter reaches. */
   readonly connectedVoters: number;
   /** How many connected voters are needed to keep accepting writes, whichever voter fails. */

@@ -316,7 +316,7 @@ export function placeMissingReplicas(
   const preferences = availableMachines.length === 0 ? undefined : machinePreferences(rules, availableMachines);
   const loads = new MachineLoads(rules, table);
   return table.map((hosts, shard) => {
-    const healedMachines = [...hosts];
+    const repairedMachines = [...hosts];
     const lostReplicas = missing.filter((replica) => replica.shard === shard);
     const remainingMachines = withoutEmpty(
       hosts.filter((_, slot) => !lostReplicas.some(({ replica }) => slotOf(replica) === slot)),
@@ -333,11 +333,11 @@ export function placeMissingReplicas(
         preferences === undefined ? loads.loadOf(machine) : 0,
       ]);
       if (to === undefined) continue;
-      healedMachines[slotOf(replica)] = to;
+      repairedMachines[slotOf(replica)] = to;
       holders.push(to);
       loads.add(to, 1);
     }
-    return healedMachines;
+    return repairedMachines;
   });
 }
 

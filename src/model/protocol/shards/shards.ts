@@ -71,7 +71,7 @@ export const DEFAULT_SHARDS: ShardsConfig = {
 };
 
 /** The `healAfter` of sharded clusters that the page creates. */
-export const BROWSER_HEAL_DELAY = seconds(10);
+export const UI_REPAIR_DELAY = seconds(10);
 
 /** Spreads machines evenly over `count` zones named "a", "b" and so on. Each zone gets consecutive machines. */
 export function spreadOverZones(machines: readonly MachineId[], count: number): readonly MachineZone[] {
@@ -250,9 +250,9 @@ export interface NearShard {
 
 /** The result of one search in a sharded cluster, once every queried shard has answered or timed out. */
 export interface MergedAnswer {
-  readonly number: number;
+  readonly searchNumber: number;
   readonly client: ClientId;
-  readonly askedAt: Micros;
+  readonly startedAt: Micros;
   readonly endedAt: Micros;
   /** Number of asked shards that answered: all, some (if partial answers are on), or none. "skipped": never asked. */
   readonly outcome: "whole" | "partial" | "none" | "skipped";

@@ -5,7 +5,7 @@ import type { ClusterEvent } from "../events/events.ts";
 import type { Version } from "../item.ts";
 import type { MessageSummary } from "../network/messageSummary.ts";
 import type { MessageShape } from "../network/messages.ts";
-import type { CheckedState } from "../replication/replicaWork.ts";
+import type { RaftStateSummary } from "../replication/replicaWork.ts";
 import type { TimerKind } from "../replication/step.ts";
 
 /** How far Next step looks ahead. */
@@ -52,13 +52,13 @@ export interface CountedEntry {
 
 /** What a step did to a replica that has a log. */
 export interface LogStep {
-  readonly before: CheckedState;
-  readonly after: CheckedState;
+  readonly before: RaftStateSummary;
+  readonly after: RaftStateSummary;
   readonly votedFor: ReplicaId | undefined;
   readonly votes: number;
   /** Undefined during joint consensus, which needs two majorities. */
   readonly votesNeeded: number | undefined;
-  readonly logEnd: Version;
+  readonly lastLogVersion: Version;
   readonly appended: readonly Version[];
   /** The term of the replica's own entry at the received `prevLogIndex`. */
   readonly termAtPrevious: Term | undefined;

@@ -8,9 +8,9 @@ import { configAt, setupOfConfig } from "../../../drill/setupOfConfig.ts";
 import { memberCount, type RunConfig } from "../../../model/protocol/config/config.ts";
 import { convertConfig } from "../../../model/protocol/config/convertClusterType.ts";
 import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
-import { fitController } from "../../store/controller/fitController.ts";
+import { adaptController } from "../../store/controller/fitController.ts";
 import { configForNewRun } from "../../store/membership/membershipView.ts";
-import { createPatchedRun, restrictNetwork } from "../../store/runInputs.ts";
+import { createPatchedRun, limitNetworkToReplicas } from "../../store/runInputs.ts";
 import { afterPreview } from "../lessons/closePreview.ts";
 import type { AppServices } from "../services.ts";
 
@@ -39,9 +39,9 @@ function repairController(controller: ControllerConfig): ControllerConfig {
 
 /** A saved run may have leftover or contradictory settings, which the model tolerates but a scenario must not have. */
 function repairConfig(saved: RunConfig): RunConfig {
-  const config = fitController(convertConfig(saved.cluster.mode, saved, []));
+  const config = adaptController(convertConfig(saved.cluster.mode, saved, []));
   const { controller } = config.cluster;
-  const { overrides, ...network } = restrictNetwork(config.network, memberCount(config));
+  const { overrides, ...network } = limitNetworkToReplicas(config.network, memberCount(config));
   const canReach = (from: Address, to: Address): boolean =>
     from !== CONTROLLER || (controller !== undefined && !isClient(to));
   return {

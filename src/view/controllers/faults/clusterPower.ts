@@ -13,7 +13,7 @@ export async function setClusterPower(services: AppServices, power: PowerState):
   await dispatchTogether(services, listPowerCommands(getLatestState(services), power), {
     name: `Power ${power}`,
     notice: NOTICES[power],
-    isRouted: true,
+    namesMachines: true,
     resume: "whenPresenting",
   });
 }

@@ -58,7 +58,7 @@ async function computeRuns(
   id: number,
   abortSignal: AbortSignal,
 ): Promise<void> {
-  const { session, store, planMany } = services;
+  const { session, store, planLessons } = services;
   const { inputs: current } = await session.inputs();
   const scenes = measuringScenes(offer.question, offer.from, offer.until);
   const next = () => {
@@ -77,7 +77,7 @@ async function computeRuns(
     }
   };
   try {
-    if (!abortSignal.aborted) await planMany(current.config.workload.dataset, work, abortSignal);
+    if (!abortSignal.aborted) await planLessons(current.config.workload.dataset, work, abortSignal);
   } catch (error) {
     if (abortSignal.aborted) return;
     // Remove the controls, because their results will never arrive.

@@ -67,7 +67,7 @@ function createItem(id: string, { label, action }: StoryButton, note?: string): 
     name: label,
     note,
     perform: async (services) => {
-      if (action.kind === "give")
+      if (action.kind === "sendCommands")
         await notifyOnError(services, () =>
           dispatchCommand(services, action.commands[0], { ...action, extraCommands: action.commands.slice(1) }),
         );
@@ -83,7 +83,8 @@ function createChangeItem(
   change: VoterChange,
 ): MembershipMenuItem {
   const { config, replicas } = facts;
-  const limitError = step.action.kind === "give" ? replicaLimitError(replicas, step.action.commands[0]) : undefined;
+  const limitError =
+    step.action.kind === "sendCommands" ? replicaLimitError(replicas, step.action.commands[0]) : undefined;
   return createItem(id, step, limitError ?? (config && describeMembershipImpact(config.cluster, facts, change)));
 }
 

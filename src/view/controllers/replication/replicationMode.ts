@@ -28,7 +28,7 @@ export async function setReplicationMode(services: AppServices, mode: Replicatio
 async function replayInMode(services: AppServices, mode: ReplicationMode): Promise<void> {
   await rewriteRun(services, (inputs, now) => {
     if (!changesClusterType(inputs.config.cluster.mode, mode)) return undefined;
-    const feed = inputs.config.shards === undefined ? services.store.getState().feed : [];
+    const feed = inputs.config.shards === undefined ? services.store.getState().eventFeed : [];
     const earlier = captureModeResults(services, now);
     return {
       inputs: convertRunToMode(mode, inputs, now, feed),
@@ -43,7 +43,7 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
 /** The results by mode of the run that a replay is about to replace. */
 export function captureModeResults({ store, frames }: AppServices, now: Micros): readonly ModeResult[] {
   const { currentBranch } = store.getState();
-  return listModeResults({ currentBranch, virtualNow: now, modes: readModeResults(frames.realFrame) });
+  return listModeResults({ currentBranch, virtualNow: now, modeResults: readModeResults(frames.realFrame) });
 }
 
 function readModeResults(frame: Frame | undefined): readonly ModeResult[] {

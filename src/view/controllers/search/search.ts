@@ -134,8 +134,8 @@ export async function openSearch(services: Services, page: SearchPanelState["pag
 
 /** Sets the query to the product whose write was acknowledged in event `sequence`. */
 export function setQueryToWrite(services: Services, sequence: number): void {
-  const { feed } = services.store.getState();
-  const ack = feed.find((event) => event.sequence === sequence)?.fact;
+  const { eventFeed } = services.store.getState();
+  const ack = eventFeed.find((event) => event.sequence === sequence)?.fact;
   if (ack?.kind !== "writeAcknowledged" || ack.operation.kind !== "put") return;
   const { id, payload, embedding } = ack.operation;
   services.store.getState().chooseQuery(createVectorQuery({ id, payload, values: embedding.values }));
@@ -178,10 +178,10 @@ export async function sendSearch(services: AppServices): Promise<void> {
 
 /** Shows a search that was sent earlier, under its own query. */
 export async function showSentSearch(services: AppServices, search: UserSearch): Promise<void> {
-  const { clientId, askedAt: at, requestId } = search;
+  const { clientId, startedAt: at, requestId } = search;
   const { searches, query: visible, notify } = services.store.getState();
   const laterCount = searches
-    .filter((candidate) => candidate.clientId === clientId && candidate.askedAt === at)
+    .filter((candidate) => candidate.clientId === clientId && candidate.startedAt === at)
     .indexOf(search);
   const { inputs } = await services.session.inputs();
   const command = inputs.commands

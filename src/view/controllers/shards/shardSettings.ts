@@ -104,11 +104,11 @@ export async function setPlacement(services: AppServices, placement: Placement):
   );
 }
 
-/** Replays the run in a cluster that replaces lost replicas after `healAfter`, or never if it is undefined. */
-export async function setRepairDelay(services: AppServices, healAfter: Micros | undefined): Promise<void> {
+/** Replays the run in a cluster that replaces lost replicas after `repairDelay`, or never if it is undefined. */
+export async function setRepairDelay(services: AppServices, repairDelay: Micros | undefined): Promise<void> {
   await replayConverted(
     services,
-    (inputs, at) => withRepairDelay(inputs, at, healAfter),
-    () => (healAfter === undefined ? "Re-replication off" : "Re-replication on"),
+    (inputs, at) => withRepairDelay(inputs, at, repairDelay),
+    () => (repairDelay === undefined ? "Re-replication off" : "Re-replication on"),
   );
 }

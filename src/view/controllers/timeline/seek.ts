@@ -6,7 +6,7 @@ import type { ClusterSession, SeekableEvent, SeekDestination, SeekResult } from 
 import { describeEvent } from "../../narration/events/eventText.ts";
 import { describeShardedKeyEvent } from "../../narration/shards/shardedEventText.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
-import { findSkipTarget, type Wait } from "../../store/controller/countdowns.ts";
+import { findSkipTarget, type SkippableWait } from "../../store/controller/countdowns.ts";
 import { findNextKeyEvent, findPreviousKeyEvent } from "../../store/events/keyEvents.ts";
 import { getLessonPauseReason } from "../../store/lessons/lessonProgress.ts";
 import { getShownShard, isShardOverview } from "../../store/shards/shardSelection.ts";
@@ -85,7 +85,7 @@ export async function seekToLatest(services: AppServices): Promise<void> {
 }
 
 /** Advances the run to just after `countdown` ends. A run that was playing continues from there. */
-export async function skipCountdown(services: AppServices, countdown: Wait | undefined): Promise<void> {
+export async function skipCountdown(services: AppServices, countdown: SkippableWait | undefined): Promise<void> {
   const { config, isPlaying, virtualNow } = services.frames.latest ?? services.store.getState();
   const target = config && countdown && findSkipTarget(config, countdown);
   if (target === undefined) return;

@@ -17,7 +17,7 @@ export interface CountdownBox extends Box, CountdownGroup {
 export type Polygon = readonly Point[];
 
 export interface InSyncLabel extends Box {
-  readonly wording: "sentence" | "name" | "short";
+  readonly labelLength: "sentence" | "name" | "short";
 }
 
 export interface InSyncOutline {

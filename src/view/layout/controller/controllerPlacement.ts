@@ -36,7 +36,15 @@ export function placeController(stage: StageSize, replicaCount: number, hasMembe
   const width = showsReplicaLists ? Math.min(wantedWidth, stage.width - 2 * CLIENT_COLUMN_WIDTH) : wantedWidth;
   const height = rows * rowHeight + padding + (hasMembers && showsReplicaLists ? rowHeight + MEMBER_ROW_GAP : 0);
   const reservedHeight = margin + height + gap;
-  return { x: Math.round((stage.width - width) / 2), y: margin, width, height, rows, isLarge, reservedHeight };
+  return {
+    x: Math.round((stage.width - width) / 2),
+    y: margin,
+    width,
+    height,
+    rowCount: rows,
+    isLarge,
+    reservedHeight,
+  };
 }
 
 /** The largest ratios of the ring's width to its height, and of its height to its width. */

@@ -2,7 +2,7 @@
 
 import type { Countdown } from "../../../model/protocol/controller/controller.ts";
 import { type Box, centreOf, clampBetween, distance, inflateBox } from "../geometry.ts";
-import { countLinksUnder, isBoxFree, type Obstacles, withBoxes } from "../stage/freeSpace.ts";
+import { addObstacles, countLinksUnder, isBoxFree, type Obstacles } from "../stage/freeSpace.ts";
 import { withOverlayLabels } from "../stage/overlayLabels.ts";
 import type { StageLayout } from "../stage/stageLayout.ts";
 import type { StageSize } from "../stage/stageSizes.ts";
@@ -85,7 +85,7 @@ function placeGroups(
       ({ replicaId, x }) => replicaId === group.replicas[0] && x < centreOf(controller).x - 1,
     );
     const candidates = [...listSlots(layout.size, controller, size, isLeft), ...grid];
-    const obstacles = withBoxes(layout.obstacles, boxes);
+    const obstacles = addObstacles(layout.obstacles, boxes);
     let box: Box | undefined;
     for (const test of tests) box ??= candidates.find((candidate) => test(candidate, obstacles));
     if (box !== undefined) boxes.push({ ...size, ...box, ...group });

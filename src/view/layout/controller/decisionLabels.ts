@@ -2,18 +2,18 @@
 
 import type { ChronicleEvent } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 
 export function labelDecision({ fact }: ClusterEvent): string | undefined {
   switch (fact.kind) {
     case "leaderAppointed":
-      return `appoints ${shownName(fact.leader)}`;
+      return `appoints ${displayName(fact.leader)}`;
     case "inSyncChanged":
-      return `in sync: ${fact.inSync.map(shownName).join(" ") || "none"}`;
+      return `in sync: ${fact.inSync.map(displayName).join(" ") || "none"}`;
     case "declaredDown":
-      return `${shownName(fact.replicaId)} down`;
+      return `${displayName(fact.replicaId)} down`;
     case "declaredUp":
-      return `${shownName(fact.replicaId)} up`;
+      return `${displayName(fact.replicaId)} up`;
     default:
       return undefined;
   }

@@ -19,15 +19,15 @@ import {
   segmentIntersectsBox,
   segmentsOf,
 } from "../geometry.ts";
-import { countLinksUnder, isBoxFree, withBoxes } from "../stage/freeSpace.ts";
+import { addObstacles, countLinksUnder, isBoxFree } from "../stage/freeSpace.ts";
 import { countLinkLabelsUnder, withOverlayLabels } from "../stage/overlayLabels.ts";
 import type { ReplicaLayout, StageLayout } from "../stage/stageLayout.ts";
 import type { InSyncLabel, Polygon } from "./controllerOverlays.ts";
 
 const LABEL_SIZES = [
-  { wording: "sentence", width: 310, height: 22 },
-  { wording: "name", width: 96, height: 22 },
-  { wording: "short", width: 56, height: 16 },
+  { labelLength: "sentence", width: 310, height: 22 },
+  { labelLength: "name", width: 96, height: 22 },
+  { labelLength: "short", width: 56, height: 16 },
 ] as const;
 
 /** Distance between the corners of a round outline, and between the places that are tried for a label. */
@@ -42,8 +42,8 @@ const MEMBER_DISTANCE_RATIO = 2;
 const closePolygon = (polygon: Polygon): Polygon => [...polygon, ...polygon.slice(0, 1)];
 
 /** The boxes of a replica's glyph and card. */
-function boxesOf({ x, y, ownSizes, card }: ReplicaLayout, { sizes }: StageLayout): readonly Box[] {
-  return [inflateBox({ x, y, width: 0, height: 0 }, (ownSizes ?? sizes).outerRadius), card];
+function boxesOf({ x, y, offRingSizes, card }: ReplicaLayout, { sizes }: StageLayout): readonly Box[] {
+  return [inflateBox({ x, y, width: 0, height: 0 }, (offRingSizes ?? sizes).outerRadius), card];
 }
 
 /** A rounded rectangle around the glyphs and cards of `members`. */
@@ -63,7 +63,7 @@ function outlineAroundCards(members: readonly ReplicaLayout[], layout: StageLayo
 /** The tightest convex outline around the glyphs of `members`. */
 function wrapGlyphs(members: readonly ReplicaLayout[], { sizes }: StageLayout, padding: number): Polygon {
   return convexHull(
-    members.flatMap((replica) => pointsAround(replica, (replica.ownSizes ?? sizes).outerRadius + padding, STEP_PX)),
+    members.flatMap((replica) => pointsAround(replica, (replica.offRingSizes ?? sizes).outerRadius + padding, STEP_PX)),
   );
 }
 
@@ -84,7 +84,7 @@ function findOutline(
         !isInPolygon(area, replica) &&
         edges.every(
           (edge) =>
-            distanceToSegment(replica, edge) > (replica.ownSizes ?? sizes).outerRadius &&
+            distanceToSegment(replica, edge) > (replica.offRingSizes ?? sizes).outerRadius &&
             !segmentIntersectsBox(edge, replica.card),
         ),
     );
@@ -131,7 +131,7 @@ function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyn
     ...layout.clients.map(({ clientBox }) => clientBox),
     ...outsideReplicas.flatMap((replica) => boxesOf(replica, layout)),
   ];
-  const obstacles = withBoxes(
+  const obstacles = addObstacles(
     { ...layout.obstacles, partitionLines: [] },
     foreignBoxes.map((box) => inflateBox(box, LABEL_CLEARANCE)),
   );
@@ -141,17 +141,19 @@ function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyn
     countLinkLabelsUnder(box, layout) === 0 &&
     isBoxFree(box, layout.obstacles);
   const candidates = LABEL_SIZES.filter(
-    ({ wording, width }) =>
-      wording === "short" || (isGroup && width < bounds.width && layout.sizes.visibleParts === "words"),
+    ({ labelLength, width }) =>
+      labelLength === "short" || (isGroup && width < bounds.width && layout.sizes.visibleParts === "words"),
   ).flatMap((size) =>
     centres
       // A long label would stick out from a slanted edge.
-      .filter((centre) => size.wording !== "sentence" || distance(centre, bottomCentre) < 2 * size.height)
+      .filter((centre) => size.labelLength !== "sentence" || distance(centre, bottomCentre) < 2 * size.height)
       .map((centre) => ({ ...size, ...boxCentredAt(centre, size) })),
   );
   return (
     candidates.find(isClear) ??
-    candidates.find((box) => box.wording === "short" && isBoxFree(box, obstacles) && isBoxFree(box, layout.obstacles))
+    candidates.find(
+      (box) => box.labelLength === "short" && isBoxFree(box, obstacles) && isBoxFree(box, layout.obstacles),
+    )
   );
 }
 

@@ -105,7 +105,7 @@ function continuousBoundary(
     ...positions.flatMap((position) =>
       toSites(
         sideOf(position.replicaId),
-        pointsAround(position, (position.ownSizes ?? sizes).outerRadius, SAMPLE_SPACING),
+        pointsAround(position, (position.offRingSizes ?? sizes).outerRadius, SAMPLE_SPACING),
       ),
     ),
     ...(fit.controller ? toSites(sideOf(CONTROLLER), outline(fit.controller)) : []),
@@ -115,9 +115,9 @@ function continuousBoundary(
         ? []
         : toSites(side, outline(inflateBox(box, -PARTITION_EDGE_WIDTH)));
     }),
-    ...cards.flatMap((card) => toSites(sideOf(card.owner.replicaId), outline(card))),
+    ...cards.flatMap((card) => toSites(sideOf(card.replica.replicaId), outline(card))),
     ...clientPlacements.flatMap((client) =>
-      toSites(sideOf(client.owner.replicaId), clientBoxes(client).flatMap(outline)),
+      toSites(sideOf(client.homeReplica.replicaId), clientBoxes(client).flatMap(outline)),
     ),
     ...intactPaths.flatMap(({ side, segments }) =>
       segments.flatMap(({ a, b }) => toSites(side, pointsAlong([a, b], SAMPLE_SPACING))),

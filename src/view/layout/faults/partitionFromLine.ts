@@ -1,7 +1,7 @@
 /** Converts a line that the user draws across the stage into a network partition. */
 
 import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { centreOf, crossProduct, type Point } from "../geometry.ts";
 import type { ClientHome } from "../stage/stageInput.ts";
 import { type StageLayout, undirectedLinkKey } from "../stage/stageLayout.ts";
@@ -32,7 +32,7 @@ export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): Dra
   return {
     groups: [nearGroup, farGroup],
     crossedLinkKeys: new Set(crossedLinks.map(({ from, to }) => undirectedLinkKey(from, to))),
-    groupsText: [nearGroup, farGroup].map((group) => group.map(shownName).join(" ")).join("  |  "),
+    groupsText: [nearGroup, farGroup].map((group) => group.map(displayName).join(" ")).join("  |  "),
   };
 }
 

@@ -20,7 +20,7 @@ function reachableReplicas(
   groups: StageInput["groups"],
 ): readonly ReplicaPosition[] {
   const from = findReplicaPosition(homeReplica, fit);
-  const ringPositions = fit.positions.filter((position) => position.ownSizes === undefined);
+  const ringPositions = fit.positions.filter((position) => position.offRingSizes === undefined);
   const sameSidePositions = ringPositions.filter(
     ({ replicaId }) => partitionGroupIndex(groups, replicaId) === partitionGroupIndex(groups, clientId),
   );
@@ -46,7 +46,7 @@ export function placeClientsForPartition(
   if (fit.clientArrangement === "columns") {
     const assignmentOf = (client: ClientHome) => ({
       clientId: client.clientId,
-      owner: assertDefined(reachableReplicas(client, fit, groups)[0], "a replica for a client"),
+      homeReplica: assertDefined(reachableReplicas(client, fit, groups)[0], "a replica for a client"),
     });
     return placeInColumns(size, clients.map(assignmentOf));
   }
@@ -54,7 +54,7 @@ export function placeClientsForPartition(
   for (const client of clients) {
     const placement = clientPlacements.find(({ clientId }) => clientId === client.clientId);
     const hosts = reachableReplicas(client, fit, groups);
-    if (placement === undefined || hosts.includes(placement.owner)) continue;
+    if (placement === undefined || hosts.includes(placement.homeReplica)) continue;
     const fitWithoutClient = { ...fit, clientPlacements: clientPlacements.filter((other) => other !== placement) };
     // Standing on the right side matters more than the reserved space for a followed item's caption.
     const choices = fit.sizes.copySpace ? [fit.sizes, { ...fit.sizes, clientLabel: undefined }] : [fit.sizes];

@@ -66,7 +66,7 @@ function listCentres(
   avoidsClients: boolean,
 ): readonly Point[] {
   const { area, sizes, positions, links, cards, clientPlacements } = fit;
-  const ring = positions.filter(({ ownSizes }) => ownSizes === undefined);
+  const ring = positions.filter(({ offRingSizes }) => offRingSizes === undefined);
   const hull = convexHull([...ring, ...fit.controllerLinks.map(({ a }) => a)]);
   const discs = positions.map((position) => replicaDisc(position, sizes));
   const boxes = [...cards, ...clientPlacements.flatMap(clientBoxes)];
@@ -104,16 +104,16 @@ function listCentres(
 
 /** Adds one non-voter to the layout. Returns undefined if it does not fit. */
 function placeNonVoter(fit: StageFit, nonVoter: NonVoter, avoidsClients: boolean): StageFit | undefined {
-  for (const ownSizes of sizesFor(nonVoter, fit.sizes)) {
-    for (const { x, y } of listCentres(nonVoter, ownSizes.outerRadius, fit, avoidsClients && !nonVoter.isRetired)) {
+  for (const offRingSizes of sizesFor(nonVoter, fit.sizes)) {
+    for (const { x, y } of listCentres(nonVoter, offRingSizes.outerRadius, fit, avoidsClients && !nonVoter.isRetired)) {
       const position: ReplicaPosition = {
         replicaId: nonVoter.replicaId,
         x: Math.round(x),
         y: Math.round(y),
-        ownSizes,
+        offRingSizes,
       };
       const positions = [...fit.positions, position];
-      const card = placeCard(position, ownSizes.card, { ...fit, positions });
+      const card = placeCard(position, offRingSizes.card, { ...fit, positions });
       if (card !== undefined) return { ...fit, positions, cards: [...fit.cards, card] };
     }
   }
@@ -176,6 +176,6 @@ export function listNonVoterLinks(
   return a === undefined
     ? []
     : positions.flatMap((b) =>
-        b.ownSizes && b !== a && isActiveNonVoter(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
+        b.offRingSizes && b !== a && isActiveNonVoter(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
       );
 }

@@ -41,7 +41,7 @@ export function vacateUnusedPlaces(fit: StageFit, input: StageInput): StageFit {
   return {
     ...fit,
     positions: fit.positions.filter(isDrawn),
-    cards: fit.cards.filter(({ owner }) => isDrawn(owner)),
+    cards: fit.cards.filter(({ replica }) => isDrawn(replica)),
     links: fit.links.filter(({ a, b }) => isLinked(a) && isLinked(b)),
   };
 }

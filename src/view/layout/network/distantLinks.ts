@@ -3,7 +3,7 @@ import { type Address, isClient } from "../../../base/ids.ts";
 import { addTime, ZERO } from "../../../base/units.ts";
 import { type Box, centreOf } from "../geometry.ts";
 import type { RegionBox } from "../stage/fitToViewport.ts";
-import { type Obstacles, withBoxes } from "../stage/freeSpace.ts";
+import { addObstacles, type Obstacles } from "../stage/freeSpace.ts";
 import type { StageInput, StageMembers } from "../stage/stageInput.ts";
 import { type DistanceLabels, type LinkLayout, placeLinkLabel } from "./linkLabels.ts";
 import { type DrawnLink, linkPathLength } from "./linkPaths.ts";
@@ -30,7 +30,7 @@ export function withDistantLinks(
         ? []
         : distantReplicas.filter(({ replicaId }) => endReplicas.includes(replicaId));
     if (distantEnds.length === 0) continue;
-    const extraLatency = distantEnds.reduce((sum, { extraLatency: distance }) => addTime(sum, distance), ZERO);
+    const extraLatency = distantEnds.reduce((sum, { extraLatency: latency }) => addTime(sum, latency), ZERO);
     const existing = overridesByLink.get(link);
     const needsLabel = distantEnds.some(
       ({ replicaId }) => labelledAddresses.filter((id) => id === replicaId).length < MAX_LABELS_PER_REPLICA,
@@ -40,7 +40,7 @@ export function withDistantLinks(
         ? placeLinkLabel(link.path, obstacles)
         : undefined;
     if (box !== undefined) labelledAddresses.push(...distantEnds.map(({ replicaId }) => replicaId));
-    obstacles = withBoxes(obstacles, [box]);
+    obstacles = addObstacles(obstacles, [box]);
     const showsLatency = box !== undefined || existing?.showsRegionRoundTrip === true;
     overridesByLink.set(link, {
       ...existing,
@@ -83,7 +83,7 @@ export function placeRegionDistances(
     for (const avoidedBoxes of [boxes, boxes.flatMap(listBorders), []]) {
       for (const link of joiningLinks) {
         if (labelBox !== undefined) break;
-        labelBox = placeLinkLabel(link.path, withBoxes(obstacles, avoidedBoxes));
+        labelBox = placeLinkLabel(link.path, addObstacles(obstacles, avoidedBoxes));
         if (labelBox)
           overridesByLink.set(link, {
             regionRoundTrip,
@@ -93,7 +93,7 @@ export function placeRegionDistances(
           });
       }
     }
-    obstacles = withBoxes(obstacles, [labelBox]);
+    obstacles = addObstacles(obstacles, [labelBox]);
   }
   return { overridesByLink, obstacles };
 }

@@ -56,7 +56,9 @@ export function layoutQuorumArc(
   const { mapScale: scale, sizes } = layout;
   const centre = layout.replicas.find(({ replicaId }) => replicaId === leader);
   const quorumSize = awaitedReplicas?.length ?? replicasToAcknowledge(config.cluster);
-  const voters = layout.replicas.flatMap(({ replicaId, ownSizes }) => (ownSizes === undefined ? [replicaId] : []));
+  const voters = layout.replicas.flatMap(({ replicaId, offRingSizes }) =>
+    offRingSizes === undefined ? [replicaId] : [],
+  );
   const quorumDelay = replicationDelays(config, leader, awaitedReplicas ?? voters)[quorumSize - 1];
   if (scale === undefined || centre === undefined || quorumDelay === undefined || quorumDelay * scale < MIN_DISTANCE)
     return undefined;

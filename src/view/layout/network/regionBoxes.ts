@@ -2,7 +2,7 @@
 import type { Region } from "../../../model/protocol/config/config.ts";
 import { type Box, boundsOf, cornersOf, distance, encloses, gapBetween, inflateBox, overlapArea } from "../geometry.ts";
 import type { RegionBox, RegionFramer, StageFit } from "../stage/fitToViewport.ts";
-import { findBestFreeBox, isBoxFree, type Obstacles, withBoxes } from "../stage/freeSpace.ts";
+import { addObstacles, findBestFreeBox, isBoxFree, type Obstacles } from "../stage/freeSpace.ts";
 import { clientBoxes, type ReplicaPosition, replicaDisc, type StageArrangement } from "../stage/labelPlacement.ts";
 import type { StageSize } from "../stage/stageSizes.ts";
 
@@ -30,8 +30,8 @@ function measureContents(
   const measure = (positions: readonly ReplicaPosition[]): Box =>
     enclose([
       ...positions.map(({ x, y }) => inflateBox({ x, y, width: 0, height: 0 }, sizes.outerRadius)),
-      ...cards.filter(({ owner }) => positions.includes(owner)),
-      ...clientPlacements.filter(({ owner }) => positions.includes(owner)).flatMap(clientBoxes),
+      ...cards.filter(({ replica }) => positions.includes(replica)),
+      ...clientPlacements.filter(({ homeReplica }) => positions.includes(homeReplica)).flatMap(clientBoxes),
     ]);
   return [
     ...regions.map(({ replicas }) => measure(stands.filter(({ replicaId }) => replicas.includes(replicaId)))),
@@ -83,7 +83,7 @@ function computeRegionBoxes(
     const label = findBestFreeBox(candidates, obstacles) ?? (mayOverlap ? candidates[0] : undefined);
     if (label === undefined) return [];
     areas[index] = frame(label);
-    obstacles = withBoxes(obstacles, [label]);
+    obstacles = addObstacles(obstacles, [label]);
     return { ...region, label, box: frame(label) };
   });
   return titledRegions.map((region, index) => {
@@ -140,7 +140,7 @@ function findFallbackTitleBox(
   baseObstacles: Obstacles,
 ): Box | undefined {
   const separateBoxes = otherRegions.flatMap((otherBox) => (overlapArea(otherBox.box, box) === 0 ? otherBox.box : []));
-  const obstacles = withBoxes(baseObstacles, separateBoxes);
+  const obstacles = addObstacles(baseObstacles, separateBoxes);
   for (const width of [label.width, ...TRUNCATED_WIDTHS.filter((option) => option < label.width)]) {
     const freeBox = listFallbackTitleBoxes({ ...label, width }, box).find((option) => isBoxFree(option, obstacles));
     if (freeBox !== undefined) return freeBox;
@@ -154,7 +154,7 @@ export function placeRegions(regions: readonly Region[], fit: StageFit, obstacle
   for (const [index, region] of regionBoxes.entries()) {
     if (isBoxFree(region.label, obstacles)) continue;
     const otherRegions = regionBoxes.filter((otherBox) => otherBox !== region);
-    const obstaclesWithTitles = withBoxes(
+    const obstaclesWithTitles = addObstacles(
       obstacles,
       otherRegions.map(({ label }) => label),
     );

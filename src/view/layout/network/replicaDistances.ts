@@ -12,13 +12,13 @@ import type { DistantReplica, StageInput } from "../stage/stageInput.ts";
 import { distantRegionGaps } from "./regionMap.ts";
 
 /** The distances that the user can give a replica, expressed as extra one-way latency. */
-export const DISTANCE_STEPS: readonly Micros[] = [ZERO, millis(20), millis(40), millis(80)];
+export const LATENCY_STEPS: readonly Micros[] = [ZERO, millis(20), millis(40), millis(80)];
 
-export const LAST_DISTANCE_STEP = DISTANCE_STEPS.length - 1;
+export const LAST_LATENCY_STEP = LATENCY_STEPS.length - 1;
 
-/** Returns the index of the nearest of {@link DISTANCE_STEPS}, or one past the end for a much greater distance. */
-export function distanceStep(distance: number): number {
-  return clampBetween(0, Math.round(Math.log2(distance / millis(10))), LAST_DISTANCE_STEP + 1);
+/** Returns the index of the nearest of {@link LATENCY_STEPS}, or one past the end for a much greater distance. */
+export function latencyStepOf(latency: number): number {
+  return clampBetween(0, Math.round(Math.log2(latency / millis(10))), LAST_LATENCY_STEP + 1);
 }
 
 /** A replica that the user is dragging or has just released. */
@@ -38,8 +38,8 @@ function configuredLatencyToNearest(network: NetworkConfig, id: ReplicaId, candi
 }
 
 /** The distance that a command has given a replica. */
-export function assignedDistance({ replicas }: Pick<Frame, "replicas">, id: ReplicaId): Micros {
-  return replicas.find(({ replicaId }) => replicaId === id)?.status.conditions.distance ?? ZERO;
+export function assignedLatency({ replicas }: Pick<Frame, "replicas">, id: ReplicaId): Micros {
+  return replicas.find(({ replicaId }) => replicaId === id)?.status.conditions.extraLatency ?? ZERO;
 }
 
 /** Mean one-way latency from the dragged replica to the nearest of `candidates`. */
@@ -50,12 +50,12 @@ export function latencyToNearestReplica(
 ): Micros {
   const latencies = candidates
     .filter((otherReplica) => otherReplica !== replicaId)
-    .map((candidate) => roundTrip(frame.config.network, replicaId, candidate) / 2 + assignedDistance(frame, candidate));
+    .map((candidate) => roundTrip(frame.config.network, replicaId, candidate) / 2 + assignedLatency(frame, candidate));
   return micros(extraLatency + Math.min(...latencies));
 }
 
 /** Adds the distances between regions, the distant replicas and the dragged replica to the layout input. */
-export function withDistances(
+export function withExtraLatencies(
   input: StageInput,
   frame: Pick<Frame, "replicas" | "config">,
   drag?: ReplicaDrag,
@@ -68,11 +68,12 @@ export function withDistances(
       : [];
   const minLatency = Math.min(...latencies);
   const distantReplicas = frame.replicas.flatMap(({ replicaId, status }): readonly DistantReplica[] => {
-    const extraLatency = replicaId === drag?.replicaId ? drag.extraLatency : (status.conditions.distance ?? ZERO);
+    const extraLatency = replicaId === drag?.replicaId ? drag.extraLatency : (status.conditions.extraLatency ?? ZERO);
     const ringIndex = isRing ? input.ring.indexOf(replicaId) : -1;
     const latency = latencies[ringIndex];
-    const step = ringIndex < 0 ? 0 : distanceStep(extraLatency + (latency === undefined ? 0 : latency - minLatency));
-    return extraLatency > 0 || step > 0 ? [{ replicaId, extraLatency, step }] : [];
+    const latencyStep =
+      ringIndex < 0 ? 0 : latencyStepOf(extraLatency + (latency === undefined ? 0 : latency - minLatency));
+    return extraLatency > 0 || latencyStep > 0 ? [{ replicaId, extraLatency, latencyStep }] : [];
   });
   const dragged = drag?.pointer && { replicaId: drag.replicaId, ...drag.pointer };
   return { ...input, regionRoundTrips: distantRegionGaps(network, input.regions ?? []), distantReplicas, dragged };

@@ -15,7 +15,7 @@ import type { StageSize } from "../stage/stageSizes.ts";
 import { createRegionFramer } from "./regionBoxes.ts";
 import { layoutRegionMaps } from "./regionMap.ts";
 import { placeRegionsOnRing, ringOrder } from "./regionRing.ts";
-import { LAST_DISTANCE_STEP } from "./replicaDistances.ts";
+import { LAST_LATENCY_STEP } from "./replicaDistances.ts";
 
 /**
  * `perStep` is the outward shift per distance step, in radii of a three-replica ring. `maxAspectRatio` is the maximum
@@ -154,7 +154,7 @@ function isComparableFit(fit: StageFit, baseFit: StageFit): boolean {
 /** Lays out the members, with distant replicas moved away from the others. */
 export function fitStretchedRing(size: StageSize, members: StageMembers): StageFit {
   const { ring, distantReplicas = [] } = members;
-  const steps = ring.map((id) => distantReplicas.find(({ replicaId }) => replicaId === id)?.step ?? 0);
+  const steps = ring.map((id) => distantReplicas.find(({ replicaId }) => replicaId === id)?.latencyStep ?? 0);
   const baseFit = stretchedFit(size, members, []);
   if (steps.every((step) => step === 0) || ring.length < 3) return baseFit;
   // Moving two of three replicas outwards would only enlarge the triangle, and refitting it would undo that.
@@ -163,7 +163,7 @@ export function fitStretchedRing(size: StageSize, members: StageMembers): StageF
     if (isComparableFit(triangle, baseFit)) return triangle;
   }
   // Choose the stretch for the largest step, so that a greater distance never looks shorter.
-  const furthestSteps = steps.map((step) => (step === 0 ? 0 : Math.max(step, LAST_DISTANCE_STEP)));
+  const furthestSteps = steps.map((step) => (step === 0 ? 0 : Math.max(step, LAST_LATENCY_STEP)));
   const isAcceptable = (stretch: Stretch) =>
     [furthestSteps, steps].every((candidateSteps) =>
       isComparableFit(stretchedFit(size, members, candidateSteps, stretch), baseFit),
@@ -191,15 +191,15 @@ function moveReplicas(fit: StageFit, newPositionOf: (position: ReplicaPosition) 
     positions: [...movedPositions.values()],
     links: fit.links.map(({ a, b }) => ({ a: movedPositionOf(a), b: movedPositionOf(b) })),
     cards: fit.cards.map((card) => ({
-      ...moveWithOwner(card, card.owner),
-      expandedBox: moveWithOwner(card.expandedBox, card.owner),
-      owner: movedPositionOf(card.owner),
+      ...moveWithOwner(card, card.replica),
+      expandedBox: moveWithOwner(card.expandedBox, card.replica),
+      replica: movedPositionOf(card.replica),
     })),
-    clientPlacements: fit.clientPlacements.map(({ clientId, owner, clientBox, label }) => ({
+    clientPlacements: fit.clientPlacements.map(({ clientId, homeReplica, clientBox, label }) => ({
       clientId,
-      owner: movedPositionOf(owner),
-      clientBox: moveWithOwner(clientBox, owner),
-      label: label && moveWithOwner(label, owner),
+      homeReplica: movedPositionOf(homeReplica),
+      clientBox: moveWithOwner(clientBox, homeReplica),
+      label: label && moveWithOwner(label, homeReplica),
     })),
   };
 }
@@ -214,12 +214,12 @@ export function withDraggedReplica(size: StageSize, input: StageInput, fit: Stag
   const dragged = distantReplicas.find((candidate) => candidate.replicaId === replicaId) ?? {
     replicaId,
     extraLatency: ZERO,
-    step: 0,
+    latencyStep: 0,
   };
-  const step = clampBetween(0, dragged.step + Math.sign(stepOffset), LAST_DISTANCE_STEP + 1);
+  const latencyStep = clampBetween(0, dragged.latencyStep + Math.sign(stepOffset), LAST_LATENCY_STEP + 1);
   const next = fitStretchedRing(size, {
     ...input,
-    distantReplicas: [...distantReplicas.filter((candidate) => candidate !== dragged), { ...dragged, step }],
+    distantReplicas: [...distantReplicas.filter((candidate) => candidate !== dragged), { ...dragged, latencyStep }],
   });
   const { area, sizes } = fit;
   const { outerRadius } = sizes;
@@ -232,7 +232,7 @@ export function withDraggedReplica(size: StageSize, input: StageInput, fit: Stag
     }
     const { x, y } = next.positions.find((candidate) => candidate.replicaId === position.replicaId) ?? position;
     // Stop before the replica's card would leave the stage.
-    const card = fit.cards.find(({ owner }) => owner === position) ?? { ...position, width: 0, height: 0 };
+    const card = fit.cards.find(({ replica }) => replica === position) ?? { ...position, width: 0, height: 0 };
     const [shiftLeft, shiftUp] = [area.x - card.x, area.y - card.y];
     return {
       x:

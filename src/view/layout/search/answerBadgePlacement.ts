@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import { type Box, distanceToBox, inflateBox } from "../geometry.ts";
 import { listBadgeCandidates } from "../stage/badgeCandidates.ts";
-import { findBestFreeBox, isBoxFree, withBoxes } from "../stage/freeSpace.ts";
+import { addObstacles, findBestFreeBox, isBoxFree } from "../stage/freeSpace.ts";
 import { replicaDisc } from "../stage/labelPlacement.ts";
 import { STATUS_ICON_OVERHANG, type StageLayout } from "../stage/stageLayout.ts";
 import { SMALL_TEXT_SIZE, type StageSize } from "../stage/stageSizes.ts";
@@ -33,7 +33,12 @@ export function placeAnswerBadge(
     height: 2 * STATUS_ICON_OVERHANG,
   }));
   const { countdowns = [], inSync } = layout;
-  const obstacles = withBoxes(layout.obstacles, [...labels, ...statusIcons, ...countdowns, ...(inSync?.labels ?? [])]);
+  const obstacles = addObstacles(layout.obstacles, [
+    ...labels,
+    ...statusIcons,
+    ...countdowns,
+    ...(inSync?.labels ?? []),
+  ]);
   const glyph = replicaDisc(replica, layout.sizes);
   const candidates = BADGE_SIZES.map((size) => listBadgeCandidates(glyph, size, obstacles));
   // The badge is easiest to read directly above its replica, even if it covers a link there.
@@ -43,7 +48,7 @@ export function placeAnswerBadge(
   const otherCards = layout.replicas.flatMap((otherReplica) =>
     otherReplica === replica ? [] : inflateBox(otherReplica.card, CARD_MARGIN),
   );
-  const obstaclesWithCards = withBoxes(obstacles, otherCards);
+  const obstaclesWithCards = addObstacles(obstacles, otherCards);
   const boxAbove = [...largeCandidates, ...candidates.flat()]
     .toSorted((a, b) => measureDistance(a) - measureDistance(b))
     .find((box) => box.y < glyph.y - glyph.radius && isBoxFree(box, obstaclesWithCards));

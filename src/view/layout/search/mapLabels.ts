@@ -161,15 +161,17 @@ export function placeItemLabels(
     const costOfBox = (box: Box, limit: number): number => {
       // Two names in one line need more than a space between them.
       const paddedBox = inflateBox({ ...box, x: box.x - 10, width: box.width + 20 }, 2);
-      const names = [...boxByIndex.values()].filter((otherBox) => overlapArea(paddedBox, otherBox) > 0).length;
+      const labelOverlaps = [...boxByIndex.values()].filter((otherBox) => overlapArea(paddedBox, otherBox) > 0).length;
       const overlappedLabelCount = occupiedBoxes.filter(
         (otherBox) => overlapArea(inflateBox(box, 4), otherBox) > 0,
       ).length;
       const crossPenalty = distanceToBox(middle, box) < 14 * uiScale ? 900 : 0;
       const hiddenPointCount = points.filter((otherPoint) => distanceToBox(otherPoint, box) < 11 * uiScale).length;
-      const overlaps = crossPenalty + 3_000 * names + 1_500 * overlappedLabelCount + 300 * hiddenPointCount;
+      const overlaps = crossPenalty + 3_000 * labelOverlaps + 1_500 * overlappedLabelCount + 300 * hiddenPointCount;
       if (overlaps >= limit) return overlaps;
-      const lines = points.filter((otherPoint) => segmentIntersectsBox({ a: middle, b: otherPoint }, box)).length;
+      const lineOverlaps = points.filter((otherPoint) =>
+        segmentIntersectsBox({ a: middle, b: otherPoint }, box),
+      ).length;
       // A line that crosses another line or passes another point leads the eye to the wrong name.
       const leader = { a: point, b: calloutEnd(point, box) };
       const mistakes =
@@ -184,7 +186,7 @@ export function placeItemLabels(
             segmentIntersectsBox(otherCallout, box)
           );
         }).length;
-      return overlaps + 60 * lines + 150 * mistakes;
+      return overlaps + 60 * lineOverlaps + 150 * mistakes;
     };
     let best: { readonly box: Box; readonly cost: number } | undefined;
     for (const isOnRight of [true, false]) {

@@ -146,13 +146,17 @@ export function findRoute({ steps, foundIds }: SearchPath): SearchRoute {
   const stops: PathStep[] = [];
   const hopsLeft = new Map<PathStep, number>();
   let step = steps.findLast(({ id, isDead }) => id === foundIds[0] && !isDead) ?? steps.at(-1);
-  for (let laterStep: PathStep | undefined; step !== undefined; [laterStep, step] = [step, steps[step.from ?? -1]]) {
+  for (
+    let laterStep: PathStep | undefined;
+    step !== undefined;
+    [laterStep, step] = [step, steps[step.parentStep ?? -1]]
+  ) {
     // Changing the layer is no hop, because the search stays at its node.
     if (step.layer === laterStep?.layer || laterStep === undefined) stops.unshift(step);
     hopsLeft.set(step, stops.length - 1);
   }
   const links = steps.flatMap((from) =>
-    from.checked.map((to) => ({ from, to, hop: stops.length - 1 - (hopsLeft.get(from) ?? 0) })),
+    from.scoredNodes.map((to) => ({ from, to, hop: stops.length - 1 - (hopsLeft.get(from) ?? 0) })),
   );
   return { stops, links };
 }

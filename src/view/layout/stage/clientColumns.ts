@@ -18,7 +18,7 @@ const ROW_FILL_RATIO = 0.85;
 /** Rows per column when there are few clients. A partition line fits between two rows. */
 const SPARSE_ROW_COUNT = (CLIENT_COLUMNS_THRESHOLD - 1) / 2;
 
-type ClientAssignments = readonly { readonly clientId: ClientId; readonly owner: ReplicaPosition }[];
+type ClientAssignments = readonly { readonly clientId: ClientId; readonly homeReplica: ReplicaPosition }[];
 
 function columnX(size: StageSize, isLeft: boolean): number {
   return (isLeft ? 0 : size.width - CLIENT_COLUMN_WIDTH) + (CLIENT_COLUMN_WIDTH - CLIENT_WIDTH) / 2;
@@ -37,7 +37,7 @@ function placeNearReplicas(size: StageSize, assignments: ClientAssignments): rea
     })),
   );
   return assignments.map((assignment) => {
-    freeSlots.sort((a, b) => distanceToBox(assignment.owner, a) - distanceToBox(assignment.owner, b));
+    freeSlots.sort((a, b) => distanceToBox(assignment.homeReplica, a) - distanceToBox(assignment.homeReplica, b));
     return { ...assignment, clientBox: assertDefined(freeSlots.shift(), "a place in a column"), label: undefined };
   });
 }
@@ -46,10 +46,10 @@ function placeNearReplicas(size: StageSize, assignments: ClientAssignments): rea
 export function placeInColumns(size: StageSize, assignments: ClientAssignments): readonly ClientPlacement[] {
   if (assignments.length < CLIENT_COLUMNS_THRESHOLD) return placeNearReplicas(size, assignments);
   // Clients are sorted by the position of their replica and split in half, so that both columns are equally long.
-  const sortedByX = assignments.toSorted((a, b) => a.owner.x - b.owner.x);
+  const sortedByX = assignments.toSorted((a, b) => a.homeReplica.x - b.homeReplica.x);
   const leftCount = Math.ceil(assignments.length / 2);
   const [left, right] = [sortedByX.slice(0, leftCount), sortedByX.slice(leftCount)].map((column) =>
-    column.toSorted((a, b) => a.owner.y - b.owner.y),
+    column.toSorted((a, b) => a.homeReplica.y - b.homeReplica.y),
   );
   const step = Math.min(MAX_ROW_HEIGHT, size.height / (leftCount + 0.5));
   return assignments.map((assignment) => {

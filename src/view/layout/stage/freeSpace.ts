@@ -23,7 +23,7 @@ export interface Obstacles {
 const LABEL_MARGIN = 2;
 const PARTITION_MARGIN = 9;
 
-export function withBoxes(obstacles: Obstacles, boxes: readonly (Box | undefined)[]): Obstacles {
+export function addObstacles(obstacles: Obstacles, boxes: readonly (Box | undefined)[]): Obstacles {
   return { ...obstacles, boxes: [...obstacles.boxes, ...boxes.filter((box) => box !== undefined)] };
 }
 

@@ -31,12 +31,12 @@ import { LOG_CELLS, type StageSize, type StageSizes } from "./stageSizes.ts";
 export interface ReplicaPosition extends Point {
   readonly replicaId: ReplicaId;
   /** Reduced sizes for a replica outside the ring. Undefined for a replica on the ring. */
-  readonly ownSizes?: StageSizes;
+  readonly offRingSizes?: StageSizes;
 }
 
 /** The circle that a replica's glyph covers. `sizes` applies unless the replica has its own. */
-export function replicaDisc({ x, y, ownSizes }: ReplicaPosition, sizes: StageSizes): Circle {
-  return { x, y, radius: (ownSizes ?? sizes).outerRadius };
+export function replicaDisc({ x, y, offRingSizes }: ReplicaPosition, sizes: StageSizes): Circle {
+  return { x, y, radius: (offRingSizes ?? sizes).outerRadius };
 }
 
 /** Throws if the replica is not on the stage. */
@@ -57,15 +57,15 @@ export interface AnchoredBox extends Box {
 }
 
 export interface CardPlacement extends AnchoredBox {
-  readonly owner: ReplicaPosition;
+  readonly replica: ReplicaPosition;
   /** Where a compact card shows its details when expanded: below or above the card, always within the stage. */
   readonly expandedBox: Box;
 }
 
-/** The position of a client next to its replica (`owner`). */
+/** The position of a client next to its replica (`homeReplica`). */
 export interface ClientPlacement {
   readonly clientId: ClientId;
-  readonly owner: ReplicaPosition;
+  readonly homeReplica: ReplicaPosition;
   readonly clientBox: Box;
   /** Box for the text about the client's last request. Undefined if that text only appears on demand. */
   readonly label: Box | undefined;
@@ -157,8 +157,8 @@ export function candidateBoxesAround(
 }
 
 /** The line from the centre of a client to the centre of its replica. */
-export function clientLinkSegment({ clientBox, owner }: ClientPlacement): Segment {
-  return { a: centreOf(clientBox), b: owner };
+export function clientLinkSegment({ clientBox, homeReplica }: ClientPlacement): Segment {
+  return { a: centreOf(clientBox), b: homeReplica };
 }
 
 export function clientBoxes({ clientBox, label }: Pick<ClientPlacement, "clientBox" | "label">): readonly Box[] {
@@ -177,13 +177,13 @@ function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangeme
   return (
     encloses(area, box) &&
     positions.every(
-      (position) => distanceToBox(position, box) >= (position.ownSizes ?? sizes).outerRadius + marginTo(position),
+      (position) => distanceToBox(position, box) >= (position.offRingSizes ?? sizes).outerRadius + marginTo(position),
     ) &&
-    cards.every((card) => gapBetween(card, box) >= marginTo(card.owner)) &&
+    cards.every((card) => gapBetween(card, box) >= marginTo(card.replica)) &&
     clientPlacements.every(
       (client) =>
         clientBoxes(client).every((otherBox) => gapBetween(otherBox, box) >= sizes.minGap) &&
-        !segmentIntersectsBox(clientLinkSegment(client), inflateBox(box, marginTo(client.owner))),
+        !segmentIntersectsBox(clientLinkSegment(client), inflateBox(box, marginTo(client.homeReplica))),
     ) &&
     links.every(isClear) &&
     arrangement.controllerLinks.every(isClear) &&
@@ -194,7 +194,7 @@ function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangeme
 /** Size of the two extra text lines of an expanded card. */
 const CARD_DETAILS_SIZE = { width: 206, height: 58 };
 
-function toCardPlacement(candidate: AnchoredBox, owner: ReplicaPosition, area: Box): CardPlacement {
+function toCardPlacement(candidate: AnchoredBox, replica: ReplicaPosition, area: Box): CardPlacement {
   const belowY = candidate.y + candidate.height + SAME_REPLICA_GAP;
   const y =
     belowY + CARD_DETAILS_SIZE.height <= area.y + area.height
@@ -202,7 +202,7 @@ function toCardPlacement(candidate: AnchoredBox, owner: ReplicaPosition, area: B
       : candidate.y - SAME_REPLICA_GAP - CARD_DETAILS_SIZE.height;
   return {
     ...candidate,
-    owner,
+    replica,
     expandedBox: {
       ...CARD_DETAILS_SIZE,
       x: clampBetween(area.x, candidate.x, area.x + area.width - CARD_DETAILS_SIZE.width),
@@ -217,7 +217,7 @@ export function placeCard(
   size: StageSize,
   arrangement: StageArrangement,
 ): CardPlacement | undefined {
-  const sizes = owner.ownSizes ?? arrangement.sizes;
+  const sizes = owner.offRingSizes ?? arrangement.sizes;
   const { visibleParts, isTerse, cellWidth } = sizes;
   if (visibleParts === "nothing")
     return toCardPlacement({ ...boxCentredAt(owner, size), side: "below", align: "middle" }, owner, arrangement.area);
@@ -255,7 +255,7 @@ export function placeCard(
         ? owner.y > centreOf(arrangement.area).y
         : isTopmost;
   const mustStayOutsideRing =
-    sizes.copySpace && sizes.clientLabel && !owner.ownSizes && arrangement.regions.length === 0;
+    sizes.copySpace && sizes.clientLabel && !owner.offRingSizes && arrangement.regions.length === 0;
   const allowedCandidates = [...outwardBoxes, ...candidates].filter(
     (candidate) => !(mustStayOutsideRing && isInside(candidate)),
   );
@@ -284,25 +284,27 @@ const LABELLED_LINK_FACTOR = 1.65;
 /** Space above a client for the status icon of its last request. */
 const STATUS_ICON_HEIGHT = 8;
 
-/** Returns the first free position for a client next to `owner`, if any. */
+/** Returns the first free position for a client next to `homeReplica`, if any. */
 export function placeClient(
   clientId: ClientId,
-  owner: ReplicaPosition,
+  homeReplica: ReplicaPosition,
   arrangement: StageArrangement,
 ): ClientPlacement | undefined {
   const { area, sizes } = arrangement;
   const centre = centreOf(area);
-  const outwardSign = outwardDirection(owner, arrangement);
+  const outwardSign = outwardDirection(homeReplica, arrangement);
   // A centred replica has its card on the right, so try the left side first.
   const sides =
-    Math.abs(owner.x - (arrangement.axisX ?? centre.x)) <= 2
+    Math.abs(homeReplica.x - (arrangement.axisX ?? centre.x)) <= 2
       ? [-1, 1]
       : arrangement.isOffCentre
         ? [outwardSign, -outwardSign]
         : [outwardSign];
-  const verticalSign = owner.y > centre.y ? 1 : -1;
+  const verticalSign = homeReplica.y > centre.y ? 1 : -1;
   const card =
-    sizes.visibleParts === "nothing" ? undefined : arrangement.cards.find((candidate) => candidate.owner === owner);
+    sizes.visibleParts === "nothing"
+      ? undefined
+      : arrangement.cards.find((candidate) => candidate.replica === homeReplica);
   // Beside the top replica, there is space for a link that holds a labelled message.
   const usualLength =
     clientLinkLength(sizes) * (sizes.copySpace && !sizes.isTerse && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
@@ -313,14 +315,14 @@ export function placeClient(
       const distanceToEdge =
         Math.min(sizes.clientSize.width / Math.abs(heading.x), sizes.clientSize.height / Math.abs(heading.y)) / 2;
       const { x, y } = movePoint(
-        owner,
+        homeReplica,
         heading,
         sizes.outerRadius + Math.max(20, length * usualLength) + distanceToEdge,
       );
       // Beside the top replica, a client slides along the stage's edge rather than moving out past the next replica.
       const top = Math.abs(heading.y) < 0.5 ? Math.ceil(area.y + STATUS_ICON_HEIGHT + sizes.clientSize.height / 2) : y;
       const clientBox = boxCentredAt({ x, y: Math.max(y, top) }, sizes.clientSize);
-      const client = { clientId, owner, clientBox, label: clientLabelBox(clientBox, owner, arrangement) };
+      const client = { clientId, homeReplica, clientBox, label: clientLabelBox(clientBox, homeReplica, arrangement) };
       if (clientBox.y < area.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
       if (card === undefined || !segmentIntersectsBox(clientLinkSegment(client), inflateBox(card, SAME_REPLICA_GAP)))
         return client;
@@ -348,22 +350,26 @@ function clientLabelBox(clientBox: Box, owner: Point, { sizes, area }: StageArra
 
 function isClientPlacementFree(client: ClientPlacement, arrangement: StageArrangement): boolean {
   const { sizes, positions, links, cards, clientPlacements, regions } = arrangement;
-  const { owner } = client;
+  const { homeReplica } = client;
   const line = clientLinkSegment(client);
   const isClearOf = (box: Box, replica: ReplicaPosition) =>
-    !segmentIntersectsBox(line, inflateBox(box, replica === owner ? SAME_REPLICA_GAP : sizes.minGap));
-  const region = regions.find((replicas) => replicas.includes(owner.replicaId));
+    !segmentIntersectsBox(line, inflateBox(box, replica === homeReplica ? SAME_REPLICA_GAP : sizes.minGap));
+  const region = regions.find((replicas) => replicas.includes(homeReplica.replicaId));
   const isInOtherRegion = (position: ReplicaPosition) => region?.includes(position.replicaId) === false;
   return (
-    clientBoxes(client).every((box) => isFreeFor(owner, box, arrangement, false)) &&
+    clientBoxes(client).every((box) => isFreeFor(homeReplica, box, arrangement, false)) &&
     // A client inside the ring would be in the way of messages between replicas.
     !isInPolygon(convexHull([...positions, ...arrangement.controllerLinks.map(({ a }) => a)]), line.a) &&
     positions.every(
-      (position) => position === owner || distanceToSegment(position, line) >= sizes.outerRadius + sizes.minGap,
+      (position) => position === homeReplica || distanceToSegment(position, line) >= sizes.outerRadius + sizes.minGap,
     ) &&
-    positions.every((position) => !isInOtherRegion(position) || distance(position, line.a) > distance(owner, line.a)) &&
-    cards.every((card) => card.owner === owner || isClearOf(card, card.owner)) &&
-    clientPlacements.every((placement) => clientBoxes(placement).every((box) => isClearOf(box, placement.owner))) &&
+    positions.every(
+      (position) => !isInOtherRegion(position) || distance(position, line.a) > distance(homeReplica, line.a),
+    ) &&
+    cards.every((card) => card.replica === homeReplica || isClearOf(card, card.replica)) &&
+    clientPlacements.every((placement) =>
+      clientBoxes(placement).every((box) => isClearOf(box, placement.homeReplica)),
+    ) &&
     [
       ...(arrangement.spacing === "cramped" ? [] : links),
       ...arrangement.controllerLinks,

@@ -2,7 +2,7 @@
 
 import { type Box, overlapArea } from "../geometry.ts";
 import { labelBox } from "../network/linkLabels.ts";
-import { withBoxes } from "./freeSpace.ts";
+import { addObstacles } from "./freeSpace.ts";
 import type { StageLayout } from "./stageLayout.ts";
 
 /** Marks `boxes` as taken, and hides the message rates that they would cover. */
@@ -10,7 +10,7 @@ export function withOverlayLabels(layout: StageLayout, boxes: readonly Box[]): S
   const links = layout.links.map((link) =>
     boxes.some((box) => overlapArea(box, labelBox(link.labelCentre)) > 0) ? { ...link, hasRoomForRate: false } : link,
   );
-  return { ...layout, links, obstacles: withBoxes(layout.obstacles, boxes) };
+  return { ...layout, links, obstacles: addObstacles(layout.obstacles, boxes) };
 }
 
 /** How many places for a link's label are under `box`. Such a label appears only if the link is slow, lossy or busy. */

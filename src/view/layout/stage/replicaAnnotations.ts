@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import { type Box, boxCentredAt, centreOf, distance } from "../geometry.ts";
 import { listBadgeCandidates } from "./badgeCandidates.ts";
-import { findBestFreeBox, isBoxFree, withBoxes } from "./freeSpace.ts";
+import { addObstacles, findBestFreeBox, isBoxFree } from "./freeSpace.ts";
 import { candidateBoxesAround, type ReplicaPosition, replicaDisc } from "./labelPlacement.ts";
 import type { ReplicaLayout, StageLayout } from "./stageLayout.ts";
 import { CARD_LINE_HEIGHT, type StageSize } from "./stageSizes.ts";
@@ -25,7 +25,7 @@ export function findSpaceBeside(
   size: StageSize,
   otherBoxes: readonly Box[],
 ): Box | undefined {
-  const obstacles = withBoxes({ ...layout.obstacles, partitionLines: [] }, otherBoxes);
+  const obstacles = addObstacles({ ...layout.obstacles, partitionLines: [] }, otherBoxes);
   const listCandidatesAtGap = (extraGap: number) =>
     candidateBoxesAround(replica, size, { ...layout, sizes: { ...layout.sizes, cardGap: extraGap } }).toSorted(
       (a, b) => a.y - b.y,
@@ -72,11 +72,11 @@ function placeLossNote(layout: StageLayout, replica: ReplicaLayout): Box | undef
 export function withLossNote(layout: StageLayout, loser: ReplicaId | undefined): StageLayout {
   const { replicas, sizes, obstacles } = layout;
   const replica = replicas.find(({ replicaId }) => replicaId === loser);
-  if (replica === undefined || sizes.detail !== "plain" || (replica.ownSizes ?? sizes).isTerse) return layout;
+  if (replica === undefined || sizes.detail !== "plain" || (replica.offRingSizes ?? sizes).isTerse) return layout;
   const lossNote = placeLossNote(layout, replica);
   return {
     ...layout,
     replicas: replicas.map((candidate) => (candidate === replica ? { ...candidate, lossNote } : candidate)),
-    obstacles: withBoxes(obstacles, [lossNote]),
+    obstacles: addObstacles(obstacles, [lossNote]),
   };
 }

@@ -1,7 +1,7 @@
 /** Finds space for the caption of each client for which the layout has reserved none. This moves nothing. */
 import type { ClientId } from "../../../base/ids.ts";
 import { type Box, boxCentredAt, centreOf, clampBetween } from "../geometry.ts";
-import { findBestFreeBox, withBoxes } from "./freeSpace.ts";
+import { addObstacles, findBestFreeBox } from "./freeSpace.ts";
 import type { StageLayout } from "./stageLayout.ts";
 
 const LABEL_SIZES = [
@@ -36,7 +36,7 @@ export function withSpareClientLabels(layout: StageLayout): StageLayout {
     );
     const spareLabel =
       findBestFreeBox(candidates, obstacles) ?? findBestFreeBox(candidates, { ...obstacles, partitionLines: [] });
-    obstacles = withBoxes(obstacles, [spareLabel]);
+    obstacles = addObstacles(obstacles, [spareLabel]);
     if (spareLabel !== undefined) spareLabels.set(clientId, spareLabel);
   }
   // Unless an item is followed, these captions appear only on demand.

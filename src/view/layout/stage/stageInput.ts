@@ -27,13 +27,13 @@ export interface DistantReplica {
   /** Latency added to the configured latency of its links. */
   readonly extraLatency: Micros;
   /** How many distance steps outside the ring the replica is drawn. */
-  readonly step: number;
+  readonly latencyStep: number;
 }
 
 /** The controller's box, at the top of the stage. Its countdowns can use the space on both sides. */
 export interface ControllerBox extends Box {
   /** How many lines of text fit, including the name. */
-  readonly rows: number;
+  readonly rowCount: number;
   readonly isLarge: boolean;
   /** The height of the strip that replicas, cards and their clients leave free. */
   readonly reservedHeight: number;
@@ -121,13 +121,15 @@ function listNonVoters({ replicas, config }: Frame, ring: readonly ReplicaId[]):
 /** A client that only has a faulty link keeps that link on the stage, so that the user can see and repair the fault. */
 function findFallback(
   { replicas, groups }: Frame,
-  { clientId, homeReplica: home, readsAt }: ClientFrame,
+  { clientId, homeReplica: home, readReplica }: ClientFrame,
 ): ReplicaId | undefined {
-  if (readsAt === home) return undefined;
+  if (readReplica === home) return undefined;
   const homeReplica = replicas.find(({ replicaId }) => replicaId === home);
   const isHealthy =
     homeReplica?.alive && !homeReplica.status.conditions.paused && homeReplica.status.conditions.slowFactor === 1;
-  return isHealthy && partitionGroupIndex(groups, home) === partitionGroupIndex(groups, clientId) ? undefined : readsAt;
+  return isHealthy && partitionGroupIndex(groups, home) === partitionGroupIndex(groups, clientId)
+    ? undefined
+    : readReplica;
 }
 
 /** `frame` must exclude replicas that have left. */
@@ -149,7 +151,7 @@ export function buildStageInput(frame: Frame, scope: StageScope = "all"): StageI
       return {
         clientId: client.clientId,
         homeReplica,
-        fallback: homeReplica === next ? findFallback(frame, client) : client.readsAt,
+        fallback: homeReplica === next ? findFallback(frame, client) : client.readReplica,
       };
     }),
     groups: frame.groups,
@@ -165,7 +167,7 @@ export function membersKey({ width, height }: StageSize, members: StageMembers):
   const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
   const gaps = members.regionRoundTrips?.map(({ roundTrip }) => roundTrip);
   const distanceKeys = members.distantReplicas?.map(
-    ({ replicaId, extraLatency, step }) => `${replicaId}:${extraLatency}:${step}`,
+    ({ replicaId, extraLatency, latencyStep }) => `${replicaId}:${extraLatency}:${latencyStep}`,
   );
   return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${distanceKeys} ${JSON.stringify([members.controller, members.variants])}`;
 }

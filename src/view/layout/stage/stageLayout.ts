@@ -31,7 +31,7 @@ import {
 } from "../network/linkPaths.ts";
 import type { placeRegions } from "../network/regionBoxes.ts";
 import { findBestFit, type RegionBox, type StageFit } from "./fitToViewport.ts";
-import { type Obstacles, withBoxes } from "./freeSpace.ts";
+import { addObstacles, type Obstacles } from "./freeSpace.ts";
 import {
   type AnchoredBox,
   type CardPlacement,
@@ -139,16 +139,16 @@ export function computeStageLayout(
     partitionBoundary &&
     lazySteps?.placePartitionLabel(
       partitionBoundary.lines,
-      withBoxes(fixedObstacles, [...statusIconBoxes, ...titles]),
+      addObstacles(fixedObstacles, [...statusIconBoxes, ...titles]),
       sizes,
     );
-  const obstaclesWithBoundary = withBoxes({ ...fixedObstacles, partitionLines }, [partitionLabel, ...titles]);
+  const obstaclesWithBoundary = addObstacles({ ...fixedObstacles, partitionLines }, [partitionLabel, ...titles]);
   const pathBetween = createPathLookup(size, fit, lines, input.groups);
-  const drawnLinks = buildLinks(fit, input, pathBetween, ({ clientId, owner }) => {
+  const drawnLinks = buildLinks(fit, input, pathBetween, ({ clientId, homeReplica }) => {
     const client = input.clients.find((candidate) => candidate.clientId === clientId);
     // A client that found no space on its own side has a disconnected link to its home instead.
     const isOnOwnSide =
-      partitionGroupIndex(input.groups, clientId) === partitionGroupIndex(input.groups, owner.replicaId);
+      partitionGroupIndex(input.groups, clientId) === partitionGroupIndex(input.groups, homeReplica.replicaId);
     const askedReplica = client && isOnOwnSide ? lazySteps?.findAskedReplica(client, fit, input.groups) : undefined;
     // A link across a bend of the partition line would look blocked, so it stays with the replica beside the client.
     return askedReplica !== undefined && pathBetween(clientId, askedReplica)?.partitionFraction === undefined
@@ -161,7 +161,7 @@ export function computeStageLayout(
   };
   const distances = lazySteps?.withDistantLinks(drawnLinks, input, gaps) ?? gaps;
   const replicas = replicasOf(fit, input, distances.obstacles, lazySteps);
-  const obstacles = withBoxes(
+  const obstacles = addObstacles(
     distances.obstacles,
     replicas.map(({ faultBadge }) => faultBadge),
   );
@@ -198,7 +198,7 @@ function buildLinks(
     // These have no path in a cluster without a controller.
     ...members.map((id) => [id, CONTROLLER] as const),
     ...clientPlacements.map(
-      (client) => [client.clientId, findTargetReplica?.(client) ?? client.owner.replicaId] as const,
+      (client) => [client.clientId, findTargetReplica?.(client) ?? client.homeReplica.replicaId] as const,
     ),
   ];
   return endpointPairs.flatMap(([from, to]) => {
@@ -246,7 +246,7 @@ function createPathLookup(
     // Non-voters are placed last, so their links must route around the existing cards and clients.
     if (
       !isClient(first) &&
-      positions.some(({ replicaId, ownSizes }) => ownSizes && (replicaId === from || replicaId === to))
+      positions.some(({ replicaId, offRingSizes }) => offRingSizes && (replicaId === from || replicaId === to))
     )
       otherDiscs.push(
         ...[...cards, ...clientPlacements.map(({ clientBox }) => clientBox)].flatMap((box) =>
@@ -280,22 +280,22 @@ function replicasOf(
   const { positions, cards, clientPlacements, sizes } = fit;
   let obstacles = initialObstacles;
   return cards.map((card) => {
-    const { owner } = card;
-    const faultBadge = faultyIds.includes(owner.replicaId)
-      ? lazySteps?.placeFaultBadge(owner, fit, obstacles)
+    const { replica } = card;
+    const faultBadge = faultyIds.includes(replica.replicaId)
+      ? lazySteps?.placeFaultBadge(replica, fit, obstacles)
       : undefined;
-    obstacles = withBoxes(obstacles, [faultBadge]);
+    obstacles = addObstacles(obstacles, [faultBadge]);
     const touchRadius = Math.min(
-      Math.max(TOUCH_TARGET_PX.replica, (owner.ownSizes ?? sizes).outerRadius),
-      ...positions.flatMap((position) => (position === owner ? [] : [distance(owner, position) / 2])),
-      ...clientPlacements.map(({ clientBox }) => distanceToBox(owner, clientBox)),
+      Math.max(TOUCH_TARGET_PX.replica, (replica.offRingSizes ?? sizes).outerRadius),
+      ...positions.flatMap((position) => (position === replica ? [] : [distance(replica, position) / 2])),
+      ...clientPlacements.map(({ clientBox }) => distanceToBox(replica, clientBox)),
     );
-    return { ...owner, card, faultBadge, touchRadius };
+    return { ...replica, card, faultBadge, touchRadius };
   });
 }
 
 function clientsOf({ clientPlacements }: StageFit, replicas: readonly ReplicaLayout[]): readonly ClientLayout[] {
-  return clientPlacements.map(({ clientId, owner, clientBox, label }) => {
+  return clientPlacements.map(({ clientId, homeReplica, clientBox, label }) => {
     const clearance = Math.min(
       ...clientPlacements.flatMap((placement) =>
         placement.clientBox === clientBox ? [] : [gapBetween(clientBox, placement.clientBox) / 2],
@@ -303,10 +303,10 @@ function clientsOf({ clientPlacements }: StageFit, replicas: readonly ReplicaLay
       // The margin has corners, which reach further than its sides.
       ...replicas.map((replica) => (distanceToBox(replica, clientBox) - replica.touchRadius) / Math.SQRT2),
     );
-    const align = centreOf(clientBox).x < owner.x ? "start" : "end";
+    const align = centreOf(clientBox).x < homeReplica.x ? "start" : "end";
     return {
       clientId,
-      anchorReplica: owner.replicaId,
+      anchorReplica: homeReplica.replicaId,
       clientBox,
       label,
       align,

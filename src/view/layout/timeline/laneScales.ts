@@ -30,19 +30,19 @@ export function indicesBetween(
   return { from: Math.max(0, lastIndexAt(list, from)), to: Math.min(list.length, lastIndexAt(list, to) + 2) };
 }
 
-function replicaValueAt(row: readonly number[], replicaIndex: number): IndexedReplicaValue | undefined {
-  const value = row[replicaIndex];
+function replicaValueAt(valuesByReplica: readonly number[], replicaIndex: number): IndexedReplicaValue | undefined {
+  const value = valuesByReplica[replicaIndex];
   return value === undefined ? undefined : { value, replicaIndex };
 }
 
 /** The highest value among the replicas at one instant; undefined when no replica is alive. */
-export function highestReplicaValue(row: readonly number[]): IndexedReplicaValue | undefined {
-  return replicaValueAt(row, maxIndex(row));
+export function highestReplicaValue(valuesByReplica: readonly number[]): IndexedReplicaValue | undefined {
+  return replicaValueAt(valuesByReplica, maxIndex(valuesByReplica));
 }
 
 /** The lowest value among the replicas at one instant; undefined when no replica is alive. */
-export function lowestReplicaValue(row: readonly number[]): IndexedReplicaValue | undefined {
-  return replicaValueAt(row, minIndex(row));
+export function lowestReplicaValue(valuesByReplica: readonly number[]): IndexedReplicaValue | undefined {
+  return replicaValueAt(valuesByReplica, minIndex(valuesByReplica));
 }
 
 /** Smallest upper end of the scale for lag, in microseconds, so that the small lags of a healthy cluster look small. */

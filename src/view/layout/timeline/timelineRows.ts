@@ -76,17 +76,17 @@ export function layoutAxisRows(size: AxisSize, chosenLanes: readonly LaneName[],
   const outages = { top: band.top + band.height, height: scaleHeight(heights.outages) };
   const top = outages.top + outages.height;
   const shownLanes = heights.lanes === 0 ? [] : LANES.filter((lane) => chosenLanes.includes(lane));
-  const charts = shownLanes.filter((lane) => CHART_LANES.has(lane)).length;
-  const thinLaneCount = shownLanes.length - charts;
+  const chartCount = shownLanes.filter((lane) => CHART_LANES.has(lane)).length;
+  const thinLaneCount = shownLanes.length - chartCount;
   const thinHeight = scaleHeight(THIN_LANE_HEIGHT);
   // The recall lane appears by itself during a fault. It takes its space from the charts, so the stage keeps its size.
   const total =
-    scaleHeight(heights.lanes * Math.max(1, charts / 2)) +
+    scaleHeight(heights.lanes * Math.max(1, chartCount / 2)) +
     (thinLaneCount - Number(shownLanes.includes("recall"))) * thinHeight;
   const lanes: Partial<Record<LaneName, AxisRow>> = {};
   let next = top;
   for (const lane of shownLanes) {
-    const height = CHART_LANES.has(lane) ? Math.floor((total - thinLaneCount * thinHeight) / charts) : thinHeight;
+    const height = CHART_LANES.has(lane) ? Math.floor((total - thinLaneCount * thinHeight) / chartCount) : thinHeight;
     // A collapsed lane would be too flat to read, so it rises behind the outages.
     const overlap = size === "compact" ? outages.height : 0;
     lanes[lane] = { top: next - overlap, height: height + overlap };

@@ -16,7 +16,7 @@ export interface WriteBucket {
   readonly p99: Micros | undefined;
   /** Share of the writes that were acknowledged, from 0 to 1. */
   readonly availability: number;
-  readonly writes: number;
+  readonly writeCount: number;
 }
 
 /** Length of the intervals in microseconds for this window: 1, 2 or 5 seconds, times a power of ten. */
@@ -39,7 +39,7 @@ function bucketOf(from: number, length: number, writes: readonly WriteSample[]):
     p50: quantile(sortedValues, 0.5),
     p99: quantile(sortedValues, 0.99),
     availability: latencies.length / writes.length,
-    writes: writes.length,
+    writeCount: writes.length,
   };
 }
 

@@ -22,7 +22,7 @@ export interface BackupNarration {
     | "deleted"
     | "unrecoverable"
     | "restored";
-  readonly sentence: string;
+  readonly headline: string;
   readonly reason: string;
   readonly question?: string;
 }
@@ -36,26 +36,26 @@ const listHolders = ({ replicas }: BackupOverview) =>
   replicas.flatMap(({ replicaId, items = 0 }) => (items > 0 ? replicaId : []));
 
 function narrateBeforeDelete(overview: BackupOverview, noun: string): BackupNarration {
-  const holders = listHolders(overview).length;
+  const holderCount = listHolders(overview).length;
   const newest = overview.backups.at(-1);
   const reason =
     newest === undefined
       ? "No backup has been taken yet."
       : `Backups are stored outside the cluster. The newest is from ${formatMoment(newest.to)}.`;
-  if (holders === 0) return { phase: "empty", sentence: `No running replica has any ${noun}.`, reason };
-  const sentence = `The ${noun} are on ${plural(holders, "replica")}.`;
-  if (newest === undefined) return { phase: "unprotected", sentence, reason };
-  if (overview.problem !== undefined) return { phase: "unprotected", sentence, reason: overview.problem };
+  if (holderCount === 0) return { phase: "empty", headline: `No running replica has any ${noun}.`, reason };
+  const headline = `The ${noun} are on ${plural(holderCount, "replica")}.`;
+  if (newest === undefined) return { phase: "unprotected", headline, reason };
+  if (overview.problem !== undefined) return { phase: "unprotected", headline, reason: overview.problem };
   // Only products have a category to delete.
   return overview.category === ALL_ITEMS
-    ? { phase: "protected", sentence, reason, question: "How many writes would a restore discard?" }
-    : { phase: "intact", sentence, reason, question: "What if a bad import deletes them all?" };
+    ? { phase: "protected", headline, reason, question: "How many writes would a restore discard?" }
+    : { phase: "intact", headline, reason, question: "What if a bad import deletes them all?" };
 }
 
 function narrateRestored({ category, discarded }: BackupOverview, restore: ClusterRestore): BackupNarration {
   return {
     phase: "restored",
-    sentence: `The restore brought back ${formatItems(restore.items, category)}.`,
+    headline: `The restore brought back ${formatItems(restore.items, category)}.`,
     reason: `It used ${describeSource(restore)}. ${plural(discarded, "good write was", "good writes were")} discarded.`,
   };
 }
@@ -63,16 +63,16 @@ function narrateRestored({ category, discarded }: BackupOverview, restore: Clust
 function describeLoss({ replicas }: BackupOverview, restore: BackupOverview["restore"], noun: string) {
   if (restore === undefined)
     return {
-      sentence: `The ${noun} are gone from every ${replicas.some(({ items }) => items === undefined) ? "running " : ""}replica.`,
+      headline: `The ${noun} are gone from every ${replicas.some(({ items }) => items === undefined) ? "running " : ""}replica.`,
       reason: "Replication copied the deletes like any other write. It cannot tell that they were a mistake.",
     };
   if (restore.command.only === undefined)
     return {
-      sentence: `The restore brought back no ${noun}.`,
+      headline: `The restore brought back no ${noun}.`,
       reason: `The ${noun} were already missing at that restore point.`,
     };
   return {
-    sentence: `Restoring ${nameOf(restore.command.only)} alone did not help.`,
+    headline: `Restoring ${nameOf(restore.command.only)} alone did not help.`,
     reason: `A restored replica catches up with its cluster, in which the ${noun} are deleted.`,
   };
 }
@@ -87,7 +87,7 @@ function narrateAfterDelete(
     const restoredReplica = holders.find((holder) => holder === restore?.command.only);
     return {
       phase: "spreading",
-      sentence: `${formatNames(holders)} ${holders.length === 1 ? "has" : "have"} ${noun}${restoredReplica === undefined ? " left" : " again"}.`,
+      headline: `${formatNames(holders)} ${holders.length === 1 ? "has" : "have"} ${noun}${restoredReplica === undefined ? " left" : " again"}.`,
       reason:
         restoredReplica === undefined
           ? "A replica keeps a product until it applies a delete for that product."
@@ -111,7 +111,7 @@ export function narrateBackups(overview: BackupOverview): BackupNarration {
   const { deletion, restore, clusterRestores, replicas, category } = overview;
   const noun = `${nameItem(category)}s`;
   if (replicas.every(({ items }) => items === undefined))
-    return { phase: "down", sentence: "Every replica is down.", reason: "Backups are stored outside the cluster." };
+    return { phase: "down", headline: "Every replica is down.", reason: "Backups are stored outside the cluster." };
   if (deletion === undefined) return narrateBeforeDelete(overview, noun);
   const latest = clusterRestores.at(-1);
   if (latest !== undefined && latest.at >= deletion.at && latest.items > 0) return narrateRestored(overview, latest);

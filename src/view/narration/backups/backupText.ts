@@ -9,21 +9,21 @@ import { pickFittingHeadline } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 
 /** Returns undefined unless the last command was a restore. */
-export function narrateRestore({ history, facts }: StoryContext): Story | undefined {
+export function narrateRestore({ history, state }: StoryContext): Story | undefined {
   const last = history.executedCommands.at(-1)?.command;
   if (last?.kind !== "restoreBackup") return undefined;
   const next = {
     question: "Do the guarantees still hold?",
-    step: { label: "Show the guarantees", action: { kind: "open", dialog: "verdicts" } },
+    button: { label: "Show the guarantees", action: { kind: "open", dialog: "verdicts" } },
   } as const;
   return last.only === undefined
     ? {
-        sentence: "The cluster was restored from a backup.",
-        reason: `Restoring has discarded ${plural(facts.counters?.writesDiscarded ?? 0, "acknowledged write")}.`,
+        headline: "The cluster was restored from a backup.",
+        reason: `Restoring has discarded ${plural(state.counters?.writesDiscarded ?? 0, "acknowledged write")}.`,
         ...next,
       }
     : {
-        sentence: `${nameOf(last.only)} alone was restored from a backup.`,
+        headline: `${nameOf(last.only)} alone was restored from a backup.`,
         reason: "It ends up with the leader's data, including any deletes.",
         ...next,
       };
@@ -35,13 +35,13 @@ export function narrateBulkDelete({ history }: StoryContext): Story | undefined 
   if (last?.kind !== "deleteCategory") return undefined;
   const clientName = nameOf(last.client);
   return {
-    sentence: pickFittingHeadline(
+    headline: pickFittingHeadline(
       `${clientName} sent a bulk delete for “${last.category}”.`,
       `${clientName} sent a bulk delete.`,
     ),
     reason: "A bulk delete is replicated like any other write.",
     question: "Can a backup undo it?",
-    step: { label: "Show the backups", action: { kind: "showDiagram", diagram: "backups" } },
+    button: { label: "Show the backups", action: { kind: "showDiagram", diagram: "backups" } },
   };
 }
 

@@ -2,7 +2,7 @@
 
 import { formatDuration } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
-import { allowsUncleanElection, silenceLimitOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import { allowsUncleanElection, silenceTimeoutOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../../../model/protocol/item.ts";
 import { explainLostMajority } from "../../store/controller/controllerStatusText.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
@@ -27,7 +27,7 @@ import {
   suggestWatching,
 } from "./controllerContext.ts";
 
-type StoryOutline = Omit<Story, "sentence">;
+type StoryOutline = Omit<Story, "headline">;
 
 function describeVacancy({ history, controller }: ControllerContext, appointee: ReplicaSummary): string {
   const name = nameOf(appointee.replicaId);
@@ -49,7 +49,9 @@ function describeVacancy({ history, controller }: ControllerContext, appointee: 
 function explainNoSuccessor(context: ControllerContext, survivors: readonly ReplicaSummary[]): StoryOutline {
   const { controller, health, config } = context;
   const stale = survivors.filter(({ isEmpty }) => !isEmpty);
-  const [mostUpToDate] = stale.toSorted((a, b) => (a.logEnd && b.logEnd ? compareVersions(b.logEnd, a.logEnd) : 0));
+  const [mostUpToDate] = stale.toSorted((a, b) =>
+    a.lastLogVersion && b.lastLogVersion ? compareVersions(b.lastLogVersion, a.lastLogVersion) : 0,
+  );
   if (mostUpToDate === undefined)
     return { reason: "The controller reaches no replica that has any data.", ...suggestRepair(context) };
   const name = nameOf(mostUpToDate.replicaId);
@@ -61,13 +63,13 @@ function explainNoSuccessor(context: ControllerContext, survivors: readonly Repl
     reason: `${obstacle} Promoting ${name} would lose any acknowledged writes that it lacks.`,
     question: "How can writes resume?",
   };
-  const holder = health.facts.replicas.find(
+  const holder = health.inputs.replicas.find(
     (replica) => isInSync(context, replica) && controller.eligible.includes(replica.replicaId),
   );
-  if (holder === undefined) return { ...baseStory, step: promote };
+  if (holder === undefined) return { ...baseStory, button: promote };
   return {
     ...baseStory,
-    step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder),
+    button: isResponsive(holder) ? createHealButton() : createRecoverButton(holder),
     secondaryButton: promote,
   };
 }
@@ -83,7 +85,7 @@ function findPendingPromotion(context: ControllerContext): ReplicaSummary | unde
 }
 
 function describeAppointmentOutlook(context: ControllerContext, appointee: ReplicaSummary): StoryOutline {
-  const { controller, facts, health, options } = context;
+  const { controller, state, health, options } = context;
   const { replicaId } = appointee;
   const needsRepair = (reason: string): StoryOutline => ({ reason, ...suggestRepair(context) });
   if (controller.status !== "up")
@@ -102,7 +104,7 @@ function describeAppointmentOutlook(context: ControllerContext, appointee: Repli
       reason: `${nameOf(promoted.replicaId)} is asking the controller for its promotion.`,
       ...suggestWatching(context, "Is anything lost?"),
     };
-  const successors = facts.replicas.filter((replica) => canBeAppointed(context, replica));
+  const successors = state.replicas.filter((replica) => canBeAppointed(context, replica));
   // An unclean election waits until the whole in-sync set has been declared down.
   const isUnclean = successors.length > 0 && !successors.some((successor) => isInSync(context, successor));
   const blockers = isUnclean ? [replicaId, ...controller.assignment.inSync] : [replicaId];
@@ -116,12 +118,12 @@ function describeAppointmentOutlook(context: ControllerContext, appointee: Repli
       !isRestarted(context, silence);
     return {
       reason: isLeaseWait
-        ? `${nameOf(replicaId)} held a lease (a permission to lead), so the controller waits for ${formatDuration(silenceLimitOf(options))} of silence.`
+        ? `${nameOf(replicaId)} held a lease (a permission to lead), so the controller waits for ${formatDuration(silenceTimeoutOf(options))} of silence.`
         : describeCountdown(context, silence),
       ...suggestSkipping(context, silence, "Can another replica take over?"),
     };
   }
-  const unanswered = facts.replicas.filter(
+  const unanswered = state.replicas.filter(
     (replica) =>
       blockers.includes(replica.replicaId) &&
       !replica.isEmpty &&
@@ -155,7 +157,7 @@ export function narrateVacancy(context: ControllerContext, appointee: ReplicaSum
   return {
     explainedFailures: "writeOutage",
     subjectId: appointee.replicaId,
-    sentence: `Writes have stopped: ${describeVacancy(context, appointee)}.`,
+    headline: `Writes have stopped: ${describeVacancy(context, appointee)}.`,
     ...describeAppointmentOutlook(context, appointee),
   };
 }

@@ -1,7 +1,7 @@
 /** Chooses the highest-priority story for an unsharded cluster with a controller. This module is loaded lazily. */
 
 import type { Micros } from "../../../base/units.ts";
-import { silenceLimitOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import { silenceTimeoutOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import { findControllerFailoverTime } from "../../../model/protocol/replication/failoverTime.ts";
 import { findLeaders } from "../../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
@@ -57,11 +57,11 @@ function narrateWorkingLeader(
 
 function narrateCluster(context: ControllerContext): Story {
   const {
-    facts,
+    state,
     health,
     controller: { assignment },
   } = context;
-  const leaders = findLeaders(facts.replicas);
+  const leaders = findLeaders(state.replicas);
   const [newest] = leaders;
   if (newest?.handsOverTo !== undefined && isResponsive(newest))
     return narrateTransfer(context, newest, newest.handsOverTo);
@@ -72,11 +72,11 @@ function narrateCluster(context: ControllerContext): Story {
     (replica) => canAcknowledgeWrites(health, replica) && isReachableByClient(health, replica),
   );
   if (unfencedLeader !== undefined) return narrateUnfencedLeader(context, unfencedLeader);
-  const leader = facts.replicas.find(({ replicaId }) => replicaId === assignment.leader);
+  const leader = state.replicas.find(({ replicaId }) => replicaId === assignment.leader);
   if (leader === undefined)
     return {
       explainedFailures: "writeOutage",
-      sentence: "Writes have stopped: there is no leader.",
+      headline: "Writes have stopped: there is no leader.",
       reason: "The last leader has left the cluster.",
       ...suggestWatching(context, "Can another replica take over?"),
     };
@@ -94,7 +94,7 @@ function narrateCluster(context: ControllerContext): Story {
 /** When the cluster last reacted to the command at `commandAt`. Requests from before then may still time out. */
 function findLastReaction({ history, options }: ControllerContext, commandAt: Micros): Micros | undefined {
   // Later changes mean that the cluster is not settling, which is no excuse for failing requests.
-  const followerWait = Math.max(silenceLimitOf(options), options.maxLag);
+  const followerWait = Math.max(silenceTimeoutOf(options), options.maxLag);
   const limit = commandAt + findControllerFailoverTime(options) + options.demoteAfter + followerWait;
   const reaction = history.events.findLast(
     ({ at, fact }) =>
@@ -105,13 +105,13 @@ function findLastReaction({ history, options }: ControllerContext, commandAt: Mi
 
 export function narrateControllerCluster(context: ControllerContext): Story {
   const story = withOperation(context, narrateCluster(context));
-  if (context.facts.requests === undefined) return story;
-  const experience = assessClientExperience(context, context.facts.requests);
+  if (context.state.requests === undefined) return story;
+  const experience = assessClientExperience(context, context.state.requests);
   const shownStory = putFailingClientsFirst(story, {
     ...experience,
     reactedAt: findLastReaction(context, experience.changedAt),
   });
-  return shownStory !== story && story.step?.action.kind === "skip"
-    ? { secondaryButton: story.step, ...shownStory }
+  return shownStory !== story && story.button?.action.kind === "skip"
+    ? { secondaryButton: story.button, ...shownStory }
     : shownStory;
 }

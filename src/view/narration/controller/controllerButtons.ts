@@ -5,14 +5,14 @@ import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import { type Micros, seconds, timeBetween, toSeconds } from "../../../base/units.ts";
 import type { ControllerFrame } from "../../../model/protocol/controller/controller.ts";
 import { conditionOf, listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
-import type { Wait } from "../../store/controller/countdowns.ts";
+import type { SkippableWait } from "../../store/controller/countdowns.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import type { StoryButton } from "../storyTypes.ts";
 
 const MAX_LABEL_SECONDS = 120;
 
 /** Advances the run to just after the countdown ends. Fractions of a second would make the label flicker. */
-export function createSkipButton(countdown: Wait, now: Micros): StoryButton {
+export function createSkipButton(countdown: SkippableWait, now: Micros): StoryButton {
   const secondsLeft = countdown.endsAt > now ? Math.round(toSeconds(timeBetween(now, countdown.endsAt))) : 0;
   const span = formatDuration(
     seconds(secondsLeft > MAX_LABEL_SECONDS ? secondsLeft - (secondsLeft % 60) : secondsLeft),

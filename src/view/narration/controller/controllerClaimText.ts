@@ -2,7 +2,7 @@
 
 import { formatDuration } from "../../../base/formatTime.ts";
 import type { ControllerStatement } from "../../../model/protocol/controller/controllerChronicle.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 
 function describeWait({
@@ -11,13 +11,14 @@ function describeWait({
   duration,
   outcome,
 }: Extract<ControllerStatement, { kind: "waited" }>): string {
-  if (outcome === "waiting") return `${shownName(actor)} was still waiting for ${shownName(follower)}'s confirmation`;
-  const waitText = `${shownName(actor)} waited ${formatDuration(duration)} for ${shownName(follower)}`;
+  if (outcome === "waiting")
+    return `${displayName(actor)} was still waiting for ${displayName(follower)}'s confirmation`;
+  const waitText = `${displayName(actor)} waited ${formatDuration(duration)} for ${displayName(follower)}`;
   return outcome === "gaveUp" ? `${waitText} before giving up on it` : `${waitText}'s confirmation`;
 }
 
 export function describeControllerStatement(statement: ControllerStatement): string {
-  const subjectName = "actor" in statement ? shownName(statement.actor) : "";
+  const subjectName = "actor" in statement ? displayName(statement.actor) : "";
   switch (statement.kind) {
     case "pings":
       return `${subjectName} pings the controller regularly`;
@@ -32,7 +33,7 @@ export function describeControllerStatement(statement: ControllerStatement): str
     case "newDisk":
       return `${subjectName} reported an empty or restored disk`;
     case "askedToRemove":
-      return `${subjectName} requested ${shownName(statement.follower)}'s removal`;
+      return `${subjectName} requested ${displayName(statement.follower)}'s removal`;
     case "lagged":
       return `${subjectName} had been silent or behind for more than ${formatDuration(statement.maxLag)}`;
     case "leaving":
@@ -56,7 +57,7 @@ export function describeControllerStatement(statement: ControllerStatement): str
     case "atMinimum":
       return "the in-sync set was already at its minimum size";
     case "droppedFollower":
-      return `${shownName(statement.follower)} had been silent for ${formatDuration(statement.silence)}, after which ${subjectName} may skip it without the controller's consent`;
+      return `${displayName(statement.follower)} had been silent for ${formatDuration(statement.silence)}, after which ${subjectName} may skip it without the controller's consent`;
     case "removalNotDue":
       return `${subjectName} gives up on a follower only once it is declared down or lags by ${formatDuration(statement.maxLag)}`;
   }
@@ -66,9 +67,9 @@ export function describeControllerStatement(statement: ControllerStatement): str
 export function referBackToStatement(statement: ControllerStatement): string {
   switch (statement.kind) {
     case "askedToRemove":
-      return `${shownName(statement.actor)} gave up on ${shownName(statement.follower)}`;
+      return `${displayName(statement.actor)} gave up on ${displayName(statement.follower)}`;
     case "lagged":
-      return `${shownName(statement.actor)} lagged`;
+      return `${displayName(statement.actor)} lagged`;
     case "leaseNotRenewed":
       return "the renewal failed";
     case "vacant":
@@ -76,11 +77,11 @@ export function referBackToStatement(statement: ControllerStatement): string {
     case "timeoutsRestarted":
       return "the election was held";
     case "droppedFollower":
-      return `${shownName(statement.follower)} seemed silent`;
+      return `${displayName(statement.follower)} seemed silent`;
     case "notAwaited":
       return "the set had shrunk";
     case "waited":
-      return `${shownName(statement.actor)} ${statement.outcome === "gaveUp" ? "stopped waiting" : "had to wait"} for ${shownName(statement.follower)}`;
+      return `${displayName(statement.actor)} ${statement.outcome === "gaveUp" ? "stopped waiting" : "had to wait"} for ${displayName(statement.follower)}`;
     case "requestUnanswered":
       return "the request was unanswered";
     default:

@@ -3,11 +3,11 @@
 import { formatDuration } from "../../../base/formatTime.ts";
 import { CONTROLLER, type ReplicaId } from "../../../base/ids.ts";
 import { toSeconds } from "../../../base/units.ts";
-import { silenceLimitOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import { silenceTimeoutOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ControllerConfig, ControllerFrame, Countdown } from "../../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../../model/protocol/controller/controllerMembers.ts";
-import { shownName } from "../../names/shownNames.ts";
-import type { Wait } from "../../store/controller/countdowns.ts";
+import { displayName } from "../../names/shownNames.ts";
+import type { SkippableWait } from "../../store/controller/countdowns.ts";
 import { formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
@@ -26,8 +26,8 @@ export interface ControllerContext extends StoryContext {
 }
 
 /** True if the replica's pings arrive, whether or not the replies do. */
-export function doPingsReachController({ controller, facts }: ControllerContext, replica: ReplicaSummary): boolean {
-  const isDisconnected = facts.disconnectedLinks.some(
+export function doPingsReachController({ controller, state }: ControllerContext, replica: ReplicaSummary): boolean {
+  const isDisconnected = state.disconnectedLinks.some(
     ({ from, to }) => from === replica.replicaId && to === CONTROLLER,
   );
   return conditionOf(controller) === "up" && isResponsive(replica) && !isDisconnected;
@@ -92,15 +92,15 @@ export function isRestarted({ history, options }: ControllerContext, { since }: 
 export function describeCountdown(context: ControllerContext, countdown: Countdown): string {
   const { options, controller } = context;
   const { kind, replicaId } = countdown;
-  const name = shownName(replicaId);
-  const silence = formatDuration(silenceLimitOf(options));
+  const name = displayName(replicaId);
+  const silence = formatDuration(silenceTimeoutOf(options));
   switch (kind) {
     case "silence":
       return isRestarted(context, countdown)
         ? `The controller's election restarted ${name}'s timeout of ${silence}.`
         : `The controller gives up on ${name} after ${silence} of silence.`;
     case "lag":
-      return `${shownName(controller.assignment.leader)} gives up on ${name} after ${formatDuration(options.maxLag)} of lag.`;
+      return `${displayName(controller.assignment.leader)} gives up on ${name} after ${formatDuration(options.maxLag)} of lag.`;
     case "lease":
       return `${name} cannot renew its lease (its permission to lead).`;
     case "demotion":
@@ -108,14 +108,18 @@ export function describeCountdown(context: ControllerContext, countdown: Countdo
   }
 }
 
-export function suggestSkipping({ facts }: ControllerContext, countdown: Wait, question: string): StorySuggestion {
-  return { question, step: createSkipButton(countdown, facts.virtualNow) };
+export function suggestSkipping(
+  { state }: ControllerContext,
+  countdown: SkippableWait,
+  question: string,
+): StorySuggestion {
+  return { question, button: createSkipButton(countdown, state.virtualNow) };
 }
 
 /** Asks about a step that may have to wait for the next ping, and that may never end while something is slow. */
 export function suggestWatching(context: ControllerContext, question: string): StorySuggestion {
-  const step = context.facts.isPlaying ? offerSpeedUp(context, toSeconds(context.options.pingInterval)) : undefined;
-  const next = step ? { question, step } : suggestWaiting(context, question, "Watch the controller.");
+  const button = context.state.isPlaying ? offerSpeedUp(context, toSeconds(context.options.pingInterval)) : undefined;
+  const next = button ? { question, button } : suggestWaiting(context, question, "Watch the controller.");
   const alternativeButton = offerNormalSpeed(context);
   return alternativeButton ? { ...next, note: "A slow replica or link may delay this.", alternativeButton } : next;
 }
@@ -128,7 +132,7 @@ export function suggestRepair({ health }: ControllerContext): StorySuggestion {
         findWritableReplicas(healthAfter, "now").length + findWritableReplicas(healthAfter, "next").length > 0,
     ) ?? {
       question: "How can writes resume?",
-      step: { label: "Restart run", action: { kind: "restart" } },
+      button: { label: "Restart run", action: { kind: "restart" } },
     }
   );
 }
@@ -136,7 +140,7 @@ export function suggestRepair({ health }: ControllerContext): StorySuggestion {
 /** Offers whatever lets `replica` reach a working controller again. */
 export function findReconnectButton({ health }: ControllerContext, { replicaId }: ReplicaSummary): StoryButton {
   return (
-    suggestFix(health, ({ facts }) => facts.controller?.connected.includes(replicaId) === true)?.step ??
+    suggestFix(health, ({ inputs }) => inputs.controller?.connected.includes(replicaId) === true)?.button ??
     createHealButton()
   );
 }

@@ -18,7 +18,7 @@ const CHANGE_TEXT = "A membership change is in progress.";
 export function narrateTransfer(context: ControllerContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
   return {
     explainedFailures: "writeOutage",
-    sentence: `Writes wait while ${nameOf(replicaId)} transfers leadership to ${nameOf(to)}.`,
+    headline: `Writes wait while ${nameOf(replicaId)} transfers leadership to ${nameOf(to)}.`,
     reason: `${nameOf(to)} must have every write before the controller appoints it.`,
     ...suggestWatching(context, "How long does that take?"),
   };
@@ -29,16 +29,16 @@ function narrateChange(
   leader: ReplicaSummary,
   { joining, leaving }: MembershipRequest,
 ): Story {
-  const { facts, controller } = context;
+  const { state, controller } = context;
   const { voters, learners } = controller.assignment.members;
-  const newcomer = facts.replicas.find(({ replicaId }) => joining.includes(replicaId) && !voters.includes(replicaId));
+  const newcomer = state.replicas.find(({ replicaId }) => joining.includes(replicaId) && !voters.includes(replicaId));
   const next = suggestWatching(context, "Who will be in the in-sync set?");
   const recorded = "The controller records each change, and then the leader writes it to the log.";
   if (newcomer === undefined) {
-    if (leaving.length === 0) return { sentence: CHANGE_TEXT, reason: recorded, ...next };
+    if (leaving.length === 0) return { headline: CHANGE_TEXT, reason: recorded, ...next };
     const isLeaverInSync = leaving.some((id) => controller.assignment.inSync.includes(id));
     return {
-      sentence: pickFittingHeadline(`${formatNames(leaving)} ${isOrAre(leaving)} being removed.`, CHANGE_TEXT),
+      headline: pickFittingHeadline(`${formatNames(leaving)} ${isOrAre(leaving)} being removed.`, CHANGE_TEXT),
       reason: isLeaverInSync
         ? "A replica must leave the in-sync set first, and enough others must be in that set."
         : recorded,
@@ -47,26 +47,26 @@ function narrateChange(
   }
   const newcomerId = newcomer.replicaId;
   const name = nameOf(newcomerId);
-  if (!isResponsive(newcomer) || !isConnected(facts.disconnectedLinks, newcomerId, leader.replicaId))
+  if (!isResponsive(newcomer) || !isConnected(state.disconnectedLinks, newcomerId, leader.replicaId))
     return {
-      sentence: `The new replica ${name} is not responding.`,
+      headline: `The new replica ${name} is not responding.`,
       reason: "It cannot catch up until it responds.",
       ...suggestRestoring(context, [newcomerId]),
     };
   if (newcomer.isEmpty && !controller.connected.includes(newcomerId))
     return {
-      sentence: `${name} is waiting to join.`,
+      headline: `${name} is waiting to join.`,
       reason: "An empty replica accepts no data until the controller has answered it.",
       ...suggestRestoring(context, [newcomerId]),
     };
   return learners.includes(newcomerId)
     ? {
         subjectId: newcomerId,
-        sentence: `${name} is catching up as a learner.`,
+        headline: `${name} is catching up as a learner.`,
         reason: "A learner becomes a full member once it has caught up.",
         ...next,
       }
-    : { sentence: `${name} is waiting to join.`, reason: recorded, ...next };
+    : { headline: `${name} is waiting to join.`, reason: recorded, ...next };
 }
 
 function narrateCompletedChange(
@@ -74,19 +74,19 @@ function narrateCompletedChange(
   leader: ReplicaSummary,
   { joining, leaving }: MembershipRequest,
 ): Story {
-  const size = `The cluster has ${formatReplicaCount(context.health.total)}.`;
+  const size = `The cluster has ${formatReplicaCount(context.health.voterCount)}.`;
   const [changedIds, verb] = joining.length > 0 ? [joining, "joined"] : [leaving, "been removed"];
   return {
-    sentence: pickFittingHeadline(`${formatNames(changedIds)} ${hasOrHave(changedIds)} ${verb}. ${size}`, size),
+    headline: pickFittingHeadline(`${formatNames(changedIds)} ${hasOrHave(changedIds)} ${verb}. ${size}`, size),
     reason: describeInSyncSet(context),
     question: "What if the leader dies now?",
-    step: createKillButton(leader.replicaId),
+    button: createKillButton(leader.replicaId),
   };
 }
 
 /** The story of the operation that is in progress or has just ended, while `leader` can acknowledge writes. */
 export function narrateOperation(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
-  const { membership } = context.facts;
+  const { membership } = context.state;
   if (membership === undefined) return undefined;
   const [request] = membership.requests;
   if (request === undefined)
@@ -100,7 +100,7 @@ export function narrateOperation(context: ControllerContext, leader: ReplicaSumm
 
 /** Mentions the operation in progress in the story of an outage, which that operation may have caused. */
 export function withOperation(context: ControllerContext, story: Story): Story {
-  const { membership, replicas } = context.facts;
+  const { membership, replicas } = context.state;
   const request = membership?.requests[0];
   if (membership === undefined || request === undefined || story.explainedFailures !== "writeOutage") return story;
   const note = request.kind === "restarts" ? "A rolling restart is in progress." : CHANGE_TEXT;
@@ -109,14 +109,14 @@ export function withOperation(context: ControllerContext, story: Story): Story {
       ? !replica.alive && replica.replicaId === request.stopped.at(-1)
       : request.joining.includes(replica.replicaId) && isInContact(context, replica),
   );
-  const { step, ...storyWithoutStep } = story;
-  if (mayHelp && step?.action.kind === "give" && story.alternativeButton === undefined)
+  const { button, ...storyWithoutStep } = story;
+  if (mayHelp && button?.action.kind === "sendCommands" && story.alternativeButton === undefined)
     return {
       ...offerCancel(membership),
       ...storyWithoutStep,
       ...suggestWaiting(context, "Do writes resume without your help?", note),
       note,
-      alternativeButton: step,
+      alternativeButton: button,
     };
   return { ...offerCancel(membership), ...story, ...(story.alternativeButton === undefined && { note }) };
 }

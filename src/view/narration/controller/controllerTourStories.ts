@@ -31,21 +31,21 @@ function suggestExperiment(context: ControllerContext, leader: ReplicaSummary): 
   if (!hasTried("crash"))
     return {
       question: "What is lost if the leader dies?",
-      step: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
+      button: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
     };
   const replicaId = health.liveReplicas.find((replica) => replica !== leader && isInSync(context, replica))?.replicaId;
   if (replicaId !== undefined && !hasTried("pause"))
     return {
       question: `What if ${nameOf(replicaId)} stops responding?`,
-      step: createCommandButton(`Pause ${nameOf(replicaId)}`, { kind: "pause", replicaId }),
+      button: createCommandButton(`Pause ${nameOf(replicaId)}`, { kind: "pause", replicaId }),
     };
   if (!hasExecuted(history, isPartitionCommand))
     return suggestIsolatingLeader(context, leader, `What if ${nameOf(leader.replicaId)} is isolated?`);
   return hasTried("crashController")
-    ? { question: "What else is there to try?", step: createLessonsButton() }
+    ? { question: "What else is there to try?", button: createLessonsButton() }
     : {
         question: "What if the controller dies?",
-        step: createCommandButton("Kill the controller", { kind: "crashController" }),
+        button: createCommandButton("Kill the controller", { kind: "crashController" }),
       };
 }
 
@@ -69,7 +69,7 @@ function describeRecentChange(context: ControllerContext, leader: ReplicaSummary
 
 export function narrateControllerTour(context: ControllerContext, leader: ReplicaSummary): Story {
   const { health, controller } = context;
-  if (health.total === 1) return narrateHealthyCluster(context, leader);
+  if (health.voterCount === 1) return narrateHealthyCluster(context, leader);
   const { inSync } = controller.assignment;
   const leaderName = nameOf(leader.replicaId);
   const members =
@@ -85,12 +85,12 @@ export function narrateControllerTour(context: ControllerContext, leader: Replic
           `They form the in-sync set. ${members ? `${members},` : "A controller records that set"} and appoints the leader.`,
         ];
   const newsText = describeRecentChange(context, leader) ?? describeLaggingFollowers(context, leader);
-  const sentence = newsText ?? rule;
+  const headline = newsText ?? rule;
   return (
-    narrateAutomaticFaults(context, sentence) ??
+    narrateAutomaticFaults(context, headline) ??
     narrateMixedEmbeddings(context) ??
     narrateLastFault(context, leader) ?? {
-      sentence,
+      headline,
       reason: newsText === undefined ? detail : describeInSyncSet(context),
       ...compareModesAfterRepair(context),
       ...suggestExperiment(context, leader),

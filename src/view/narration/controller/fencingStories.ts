@@ -60,25 +60,25 @@ function describeUpcomingDrop(
 }
 
 /** Without a lease or in failsafe mode, a leader carries on for as long as nothing else fails. */
-function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSummary): Omit<Story, "sentence"> {
+function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSummary): Omit<Story, "headline"> {
   const { controller, health, options } = context;
   const repair = findReconnectButton(context, leader);
   if (conditionOf(controller) === "up" && controller.down.includes(leader.replicaId))
     return {
       reason: `The controller believes that ${nameOf(leader.replicaId)} is down, but has found no replica that it may appoint.`,
       question: "What happens when the partition heals?",
-      step: repair,
+      button: repair,
     };
-  if (health.facts.clients.length > 0 && !isReachableByClient(health, leader))
+  if (health.inputs.clients.length > 0 && !isReachableByClient(health, leader))
     return {
       reason: `A partition separates the leader ${nameOf(leader.replicaId)} from every client.`,
       question: "How can writes resume?",
-      step: createHealButton(),
+      button: createHealButton(),
     };
   const { replicaId } =
     health.liveReplicas.find((replica) => replica !== leader && isInSync(context, replica)) ?? leader;
   const dropped = describeDroppedFollowers(leader);
-  if (dropped !== undefined) return { reason: `${dropped}.`, question: "What happens after recovery?", step: repair };
+  if (dropped !== undefined) return { reason: `${dropped}.`, question: "What happens after recovery?", button: repair };
   return {
     reason:
       options.failsafe && options.lease !== undefined
@@ -86,7 +86,7 @@ function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSu
         : "Writes do not pass through the controller.",
     secondaryButton: repair,
     question: `What if ${nameOf(replicaId)} dies now?`,
-    step: createKillButton(replicaId),
+    button: createKillButton(replicaId),
   };
 }
 
@@ -111,7 +111,7 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
     return {
       subjectId,
       explainedFailures: "writeOutage",
-      sentence: describeWaitingWrites(context, leader),
+      headline: describeWaitingWrites(context, leader),
       ...(next ??
         (dropAnnouncement
           ? suggestWaiting(context, "When do writes resume?", `Watch ${nameOf(subjectId)}.`)
@@ -126,7 +126,7 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
       subjectId,
       explainedFailures: "someFailures",
       warnsOfLoss: true,
-      sentence: describeWritesAtRisk(writers, health.facts.clients.length),
+      headline: describeWritesAtRisk(writers, health.inputs.clients.length),
       ...continuation,
       reason: dropped ? `${fault} ${dropped}.` : next && !group?.election ? `${fault} ${next.reason}` : fault,
     };
@@ -134,7 +134,7 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
   return {
     subjectId,
     explainedFailures: writers.length > 0 ? "someFailures" : "writeOutage",
-    sentence: pickFittingHeadline(`${fault} ${effect}`, effect),
+    headline: pickFittingHeadline(`${fault} ${effect}`, effect),
     ...continuation,
     reason: shortfall === undefined ? continuation.reason : `${shortfall} ${continuation.reason}`,
   };
@@ -142,7 +142,7 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
 
 /** Offers whatever makes a running, deposed leader step down. */
 function suggestDemotion(context: ControllerContext, deposedLeader: ReplicaSummary, question: string): StorySuggestion {
-  const { health, controller, facts } = context;
+  const { health, controller, state } = context;
   const countdown = findCountdown(context, [deposedLeader.replicaId], "demotion", "lease");
   if (countdown !== undefined) return suggestSkipping(context, countdown, question);
   const willLearnOfDemotion =
@@ -150,11 +150,11 @@ function suggestDemotion(context: ControllerContext, deposedLeader: ReplicaSumma
     findReachableReplicas(health, deposedLeader).some(
       (replica) => isResponsive(replica) && replica.term > deposedLeader.term,
     );
-  if (!willLearnOfDemotion && facts.disconnectedLinks.length > 0) return { question, step: createHealButton() };
+  if (!willLearnOfDemotion && state.disconnectedLinks.length > 0) return { question, button: createHealButton() };
   if (!willLearnOfDemotion && controller.group?.election)
     return suggestSkipping(context, controller.group.election, question);
   if (!willLearnOfDemotion && conditionOf(controller) !== "up")
-    return { question, step: findReconnectButton(context, deposedLeader) };
+    return { question, button: findReconnectButton(context, deposedLeader) };
   return suggestWatching(context, question);
 }
 
@@ -170,7 +170,7 @@ export function narrateUnfencedLeader(context: ControllerContext, deposedLeader:
   return {
     subjectId,
     explainedFailures: "someFailures",
-    sentence: `${nameOf(subjectId)} was replaced, but can still acknowledge writes.`,
+    headline: `${nameOf(subjectId)} was replaced, but can still acknowledge writes.`,
     reason: demotion ? describeCountdown(context, demotion) : unawareText,
     ...(dropped && { warnsOfLoss: true }),
     ...suggestDemotion(context, deposedLeader, "What becomes of those writes?"),
@@ -187,7 +187,7 @@ export function narrateFencedLeader(
   const baseStory = {
     subjectId: deposedLeader.replicaId,
     explainedFailures: "someFailures",
-    sentence: `${nameOf(leader.replicaId)} is now the leader. ${describeWrites(context, leader)}`,
+    headline: `${nameOf(leader.replicaId)} is now the leader. ${describeWrites(context, leader)}`,
   } as const;
   if (!isResponsive(deposedLeader))
     return {

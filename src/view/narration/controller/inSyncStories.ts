@@ -51,15 +51,15 @@ function findMissingAcknowledgers({ health }: ControllerContext, leader: Replica
 
 /** A clause such as "r2 and r3 are paused". Replicas with different faults are just "unavailable". */
 function describeAbsence(
-  { facts }: ControllerContext,
+  { state }: ControllerContext,
   leader: ReplicaSummary,
   absentIds: readonly ReplicaId[],
 ): string {
-  const faults = facts.replicas
+  const faults = state.replicas
     .filter(({ replicaId }) => absentIds.includes(replicaId))
     .map((replica) => {
       if (!isResponsive(replica)) return replica.alive ? "paused" : "down";
-      if (!isConnected(facts.disconnectedLinks, leader.replicaId, replica.replicaId))
+      if (!isConnected(state.disconnectedLinks, leader.replicaId, replica.replicaId))
         return `cut off from ${nameOf(leader.replicaId)}`;
       return replica.conditions.refusesWrites ? "rejecting writes" : "unavailable";
     });
@@ -76,20 +76,20 @@ export function describeWaitingWrites(context: ControllerContext, leader: Replic
 
 /** The story while `minFollowers` makes `leader` refuse writes. */
 export function narrateTooFewFollowers(context: ControllerContext, leader: ReplicaSummary): Story {
-  const { health, config, facts } = context;
+  const { health, config, state } = context;
   const minimum = minFollowersOf(config);
   const reachableReplicas = findReachableReplicas(health, leader).filter(isResponsive);
-  const absentIds = listReplicaIds(health.facts.replicas.filter((replica) => !reachableReplicas.includes(replica)));
+  const absentIds = listReplicaIds(health.inputs.replicas.filter((replica) => !reachableReplicas.includes(replica)));
   const countdown = findCountdown(context, [leader.replicaId], "silence", "lease");
   const rule = `It accepts writes only while at least ${spellQuantity(minimum, "follower answers", "followers answer")}.`;
   const pendingWait = context.controller.group?.election ?? countdown;
   const expectsMoreReplicas =
     reachableReplicas.length > minimum ||
-    facts.replicas.some((replica) => replica.membership === "learner" && isResponsive(replica));
+    state.replicas.some((replica) => replica.membership === "learner" && isResponsive(replica));
   return {
     subjectId: leader.replicaId,
     explainedFailures: "writeOutage",
-    sentence: `${nameOf(leader.replicaId)} refuses writes: it hears too few followers.`,
+    headline: `${nameOf(leader.replicaId)} refuses writes: it hears too few followers.`,
     reason: absentIds.length === 0 ? rule : `${rule} ${describeAbsence(context, leader, absentIds)}.`,
     ...(expectsMoreReplicas
       ? suggestWaiting(context, "When do writes resume?", "A follower is about to answer.")
@@ -109,19 +109,19 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
   // `minFollowers` has its own timeout, and its own story once that has run out.
   const lacksOnlyFollowers = storingIds.length <= minFollowersOf(config) && storingIds.length >= minimumInSync(config);
   if (!health.rules.canAcknowledge(leader.replicaId, storingIds) && !lacksOnlyFollowers) {
-    const absentIds = listReplicaIds(health.facts.replicas).filter((id) => !storingIds.includes(id));
+    const absentIds = listReplicaIds(health.inputs.replicas).filter((id) => !storingIds.includes(id));
     const cause =
       absentIds.length > 0
         ? describeAbsence(context, leader, absentIds)
         : "Joining it takes contact with the controller";
     return {
       explainedFailures: "writeOutage",
-      sentence: "Writes have stopped: too few replicas are available.",
+      headline: "Writes have stopped: too few replicas are available.",
       reason: `${minimum} ${cause}.`,
       ...suggestRepair(context),
     };
   }
-  const baseStory = { explainedFailures: "writeOutage", sentence: describeWaitingWrites(context, leader) } as const;
+  const baseStory = { explainedFailures: "writeOutage", headline: describeWaitingWrites(context, leader) } as const;
   if (missingIds.length === 0)
     return { ...baseStory, reason: minimum, ...suggestWatching(context, "When do writes resume?") };
   const absence = describeAbsence(context, leader, missingIds);
@@ -129,7 +129,7 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
   const fault = `${absence}${areMissingInSync ? ", but still in the in-sync set" : ""}.`;
   const question = `Can ${leaderName} continue ${storingIds.length === 1 ? "alone" : `without ${missingIds.length === 1 ? nameOrCount(missingIds) : "them"}`}?`;
   // The leader drops a replica that is being removed without waiting for a timeout.
-  const request = context.facts.membership?.requests[0];
+  const request = context.state.membership?.requests[0];
   const stayingIds = missingIds.filter((id) => request?.kind !== "members" || !request.leaving.includes(id));
   const countdown = findCountdown(context, stayingIds, "silence", "lag");
   if (countdown === undefined)
@@ -163,7 +163,7 @@ function narrateFailover(
   const leaderName = nameOf(leader.replicaId);
   const start = findElectionWin(history, leader.replicaId);
   return {
-    sentence: `${leaderName} is the new leader. Nothing was lost.`,
+    headline: `${leaderName} is the new leader. Nothing was lost.`,
     reason: appointment.isUnclean
       ? `That was luck: ${leaderName} was outside the in-sync set, so writes did not wait for it.`
       : `The controller chose ${leaderName} from the in-sync set${mayDropFollowers(context.config) ? "" : ", whose members have every acknowledged write"}.`,
@@ -174,7 +174,7 @@ function narrateFailover(
 
 /** The story while writes continue without some followers. Undefined if all are available. */
 export function narrateAbsentFollowers(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
-  const { health, facts, controller } = context;
+  const { health, state, controller } = context;
   const unavailable = groupUnavailable(health, leader);
   const absentIds = listReplicaIds([
     ...unavailable.dead,
@@ -185,8 +185,8 @@ export function narrateAbsentFollowers(context: ControllerContext, leader: Repli
   if (absentIds.length === 0) return undefined;
   const stale = unavailable.isolated[0] && narrateStaleAnswer(context, unavailable.isolated[0]);
   if (stale !== undefined) return stale;
-  const blockedClients = facts.clients.filter(
-    ({ clientId }) => !isConnected(facts.disconnectedLinks, clientId, leader.replicaId),
+  const blockedClients = state.clients.filter(
+    ({ clientId }) => !isConnected(state.disconnectedLinks, clientId, leader.replicaId),
   );
   const effect = describeWrites(context, leader);
   const dropped = describeDroppedFollowers(leader);
@@ -196,8 +196,8 @@ export function narrateAbsentFollowers(context: ControllerContext, leader: Repli
       ? "A write is acknowledged with a single copy."
       : "A write waits only for that set.";
   const baseStory = (blockedClients.length === 0 ? narrateFailover(context, leader, absentIds) : undefined) ?? {
-    sentence: pickFittingHeadline(`${describeAbsence(context, leader, absentIds)}. ${effect}`, effect),
-    reason: `${describeInSyncSet(context)} ${blockedClients.length === 0 ? inSyncText : `${formatClientsByReplica(blockedClients, facts.clients)} cannot reach the leader ${nameOf(leader.replicaId)}.`}`,
+    headline: pickFittingHeadline(`${describeAbsence(context, leader, absentIds)}. ${effect}`, effect),
+    reason: `${describeInSyncSet(context)} ${blockedClients.length === 0 ? inSyncText : `${formatClientsByReplica(blockedClients, state.clients)} cannot reach the leader ${nameOf(leader.replicaId)}.`}`,
   };
   return {
     explainedFailures: isReachableByClient(health, leader) ? "someFailures" : "writeOutage",
@@ -218,7 +218,7 @@ export function narrateFollowersWithoutController(
   const fault = `${names} ${isOrAre(silentIds)} cut off from the controller.`;
   const baseStory = {
     explainedFailures: "someFailures",
-    sentence: pickFittingHeadline(`${fault} ${describeWrites(context, leader)}`, fault),
+    headline: pickFittingHeadline(`${fault} ${describeWrites(context, leader)}`, fault),
   } as const;
   const countdown = findCountdown(context, silentIds, "silence");
   if (countdown !== undefined)
@@ -236,7 +236,7 @@ export function narrateFollowersWithoutController(
     ...baseStory,
     reason: `${controllerViewText} ${describeInSyncSet(context)}`,
     question: "What happens when the partition heals?",
-    step: createHealButton(),
+    button: createHealButton(),
   };
 }
 
@@ -248,7 +248,7 @@ export function narrateRejoining(context: ControllerContext): Story | undefined 
     return undefined;
   return {
     explainedFailures: "strayRequests",
-    sentence: pickFittingHeadline(
+    headline: pickFittingHeadline(
       `${formatReplicaNames(outOfSyncReplicas)} ${isOrAre(outOfSyncReplicas)} outside the in-sync set.`,
       "Most followers are outside the in-sync set.",
     ),

@@ -14,12 +14,12 @@ function suggestRemedy(context: ControllerContext): StorySuggestion {
   if (acknowledgesAtOnce(context.config))
     return {
       question: "What if writes waited for every replica?",
-      step: createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" }),
+      button: createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" }),
     };
   const lossEvent = findRecentLoss(context.history);
   const next = lossEvent
     ? suggestExplainingLoss(lossEvent)
-    : { question: "Which guarantees still hold?", step: createGuaranteesButton() };
+    : { question: "Which guarantees still hold?", button: createGuaranteesButton() };
   const appointment = findAppointment(context);
   if (appointment?.isUnclean !== true) return next;
   const remedyPhrase = appointment.cause === "promote" ? "Without a promotion" : "With unclean elections off";
@@ -47,10 +47,10 @@ export function narrateLossWithController(context: ControllerContext, leader: Re
   if (story === undefined) return undefined;
   if (appointment?.isUnclean !== true) return { ...story, ...explainDroppedSuccessor(context, leader) };
   const verb = appointment.cause === "promote" ? "promoted" : "appointed";
-  const { facts } = context;
-  const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
+  const { state } = context;
+  const holders = state.replicas.filter(({ doomedCount }) => doomedCount > 0);
   const holderText = holders.length === 1 ? ` Only ${formatReplicaNames(holders)} has the missing data.` : "";
-  const note = describeLateLosses(facts.requests);
+  const note = describeLateLosses(state.requests);
   return {
     ...(note && { note: `Of the losses, ${note}` }),
     ...story,

@@ -8,7 +8,7 @@ import { formatDuration } from "../../../base/formatTime.ts";
 import type { ReplicaId, Term } from "../../../base/ids.ts";
 import type { Claim, Explanation, Reason } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatAddress, formatList, formatNames } from "../../store/format.ts";
 import { referBackToStatement } from "../controller/controllerClaimText.ts";
 import { formatItem, formatItemName, getWrittenName } from "../itemNames.ts";
@@ -48,14 +48,14 @@ function isEventOfKind({ claim }: Reason, kind: ClusterEvent["fact"]["kind"]): b
 
 function nameActor(event: ClusterEvent): string {
   if (event.source === "world") return "";
-  return shownName(event.source === "replica" ? event.replicaId : event.clientId);
+  return displayName(event.source === "replica" ? event.replicaId : event.clientId);
 }
 
 /** The candidate in a clause about a vote: "it" when the previous clause has just named the candidate. */
 function voteFor({ candidate, term }: { readonly candidate: ReplicaId; readonly term: Term }, parent?: Reason): string {
   const isNamed =
     parent !== undefined && (isEventOfKind(parent, "becameLeader") || isEventOfKind(parent, "electionStarted"));
-  return isNamed ? "it" : `${shownName(candidate)} in term ${term}`;
+  return isNamed ? "it" : `${displayName(candidate)} in term ${term}`;
 }
 
 /** The clause for an event, when it differs from the event's sentence in the feed. */
@@ -78,7 +78,7 @@ function eventClause(event: ClusterEvent, { names: items, parent }: ClauseContex
     case "becameLeader":
       return `${subjectName} became leader in term ${fact.term}`;
     case "declaredDown":
-      return fact.cause === "silence" ? `the controller declared ${shownName(fact.replicaId)} down` : undefined;
+      return fact.cause === "silence" ? `the controller declared ${displayName(fact.replicaId)} down` : undefined;
     case "inSyncChanged":
       return `the controller ${describeInSyncChange(fact)}`;
     case "voteGranted":
@@ -96,19 +96,19 @@ function unappliedClause({ actor, version, id, state }: Extract<Claim, { kind: "
   const write = id === "" ? describeWriteVersion(version) : `the write of ${items(id)}`;
   switch (state) {
     case "down":
-      return `${shownName(actor)} does not have ${write}`;
+      return `${displayName(actor)} does not have ${write}`;
     case "absent":
-      return `${shownName(actor)} does not have ${write} in its log`;
+      return `${displayName(actor)} does not have ${write} in its log`;
     case "unsearchable":
-      return `${shownName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
+      return `${displayName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "uncommitted":
-      return `${shownName(actor)} has ${write} in its log but does not know that it is committed`;
+      return `${displayName(actor)} has ${write} in its log but does not know that it is committed`;
   }
 }
 
 function committedClause({ actor, index, storedOn }: Extract<Claim, { kind: "committed" }>): string {
-  if (storedOn.length === 0) return `${shownName(actor)} learned that everything up to entry ${index} is committed`;
-  return storedOn.length === 1 ? `${shownName(actor)} needed no other replica` : `${formatNames(storedOn)} had it`;
+  if (storedOn.length === 0) return `${displayName(actor)} learned that everything up to entry ${index} is committed`;
+  return storedOn.length === 1 ? `${displayName(actor)} needed no other replica` : `${formatNames(storedOn)} had it`;
 }
 
 /** A clause about hearing nothing or not winning. Its subject is "it" if the last clause had the same subject. */
@@ -126,7 +126,7 @@ function silenceClause(
 function requestClause(claim: Extract<Claim, { kind: "asked" }>, { context, names: items }: ClauseContext): string {
   if (claim.id === "") return describeClaim(claim, context);
   const verb = { put: "write", delete: "delete", get: "read", search: "search" }[claim.operation];
-  return `${shownName(claim.client)} asked to ${verb} ${items(claim.id)}`;
+  return `${displayName(claim.client)} asked to ${verb} ${items(claim.id)}`;
 }
 
 function clause(reason: Reason, clauseContext: ClauseContext): string {
@@ -159,11 +159,11 @@ function referBackToEvent(event: ClusterEvent): string | undefined {
     case "voteGranted":
       return event.fact.preVote ? `${subjectName} would` : `${subjectName} voted`;
     case "leaderAppointed":
-      return `${shownName(event.fact.leader)} was appointed`;
+      return `${displayName(event.fact.leader)} was appointed`;
     case "declaredDown":
-      return `the controller considered ${shownName(event.fact.replicaId)} down`;
+      return `the controller considered ${displayName(event.fact.replicaId)} down`;
     case "declaredUp":
-      return `${shownName(event.fact.replicaId)} was heard again`;
+      return `${displayName(event.fact.replicaId)} was heard again`;
     case "inSyncChanged":
       return "the controller changed the set";
     case "takeoverStarted":
@@ -209,15 +209,15 @@ function referBack([first, ...otherReasons]: SharedReasons, isNext: boolean): st
     case "silence":
       return `${formatAddress(claim.actor)} heard nothing`;
     case "failedElections":
-      return `${shownName(claim.actor)} did not win`;
+      return `${displayName(claim.actor)} did not win`;
     case "beats":
-      return `${shownName(claim.actor)} is the leader`;
+      return `${displayName(claim.actor)} is the leader`;
     case "stored":
-      return `${shownName(claim.actor)} stored it`;
+      return `${displayName(claim.actor)} stored it`;
     case "committed":
-      return `${shownName(claim.actor)} committed it`;
+      return `${displayName(claim.actor)} committed it`;
     case "neverSent":
-      return `${shownName(claim.from)} had not sent it`;
+      return `${displayName(claim.from)} had not sent it`;
     case "arrived":
     case "sent":
     case "underWay":

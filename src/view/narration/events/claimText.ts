@@ -5,7 +5,7 @@ import { formatDuration } from "../../../base/formatTime.ts";
 import { CONTROLLER } from "../../../base/ids.ts";
 import type { ChronicleMessage, Claim, LossReason } from "../../../model/protocol/events/chronicle.ts";
 import type { MessageShape } from "../../../model/protocol/network/messages.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatAddress, formatNames } from "../../store/format.ts";
 import { describeControllerStatement } from "../controller/controllerClaimText.ts";
 import { formatItem } from "../itemNames.ts";
@@ -86,31 +86,31 @@ function describeUnapplied(
   const write = id === "" ? entry : `the write of ${formatItem(id, context)}`;
   switch (state) {
     case "down":
-      return `${shownName(actor)} does not have ${write}: it is down`;
+      return `${displayName(actor)} does not have ${write}: it is down`;
     case "absent":
-      return `${shownName(actor)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
+      return `${displayName(actor)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
     case "unsearchable":
-      return `${shownName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
+      return `${displayName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "uncommitted":
-      return `${shownName(actor)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
+      return `${displayName(actor)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
   }
 }
 
 function describeSilence({ actor, duration, leader }: Extract<Claim, { kind: "silence" }>): string {
-  const sourceText = leader === undefined ? "from no leader" : `nothing from ${shownName(leader)}`;
+  const sourceText = leader === undefined ? "from no leader" : `nothing from ${displayName(leader)}`;
   return `${formatAddress(actor)} heard ${sourceText} for ${formatDuration(duration)}`;
 }
 
 function describeFailedElections({ actor, from, to }: Extract<Claim, { kind: "failedElections" }>): string {
   return from === to
-    ? `${shownName(actor)} did not win the election in term ${to}`
-    : `${shownName(actor)} won none of its elections from term ${from} to term ${to}`;
+    ? `${displayName(actor)} did not win the election in term ${to}`
+    : `${displayName(actor)} won none of its elections from term ${from} to term ${to}`;
 }
 
 function describeCommitted({ actor, index, storedOn }: Extract<Claim, { kind: "committed" }>): string {
-  if (storedOn.length === 0) return `${shownName(actor)} learned that everything up to entry ${index} is committed`;
+  if (storedOn.length === 0) return `${displayName(actor)} learned that everything up to entry ${index} is committed`;
   const holdersText = storedOn.length === 1 ? "it needed no other replica" : `${formatNames(storedOn)} had it`;
-  return `${shownName(actor)} committed up to entry ${index}: ${holdersText}`;
+  return `${displayName(actor)} committed up to entry ${index}: ${holdersText}`;
 }
 
 function describeClientRequest(
@@ -118,7 +118,7 @@ function describeClientRequest(
   context: NarrationContext,
 ): string {
   const verb = { put: "asked to write", delete: "asked to delete", get: "read", search: "searched" }[operation];
-  return `${shownName(client)} ${verb}${id === "" ? "" : ` ${formatItem(id, context)}`}`;
+  return `${displayName(client)} ${verb}${id === "" ? "" : ` ${formatItem(id, context)}`}`;
 }
 
 /** One step of an explanation as a sentence without a full stop. */
@@ -142,9 +142,9 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
     case "failedElections":
       return describeFailedElections(claim);
     case "beats":
-      return `${shownName(claim.actor)} sends heartbeats as the leader in term ${claim.term}`;
+      return `${displayName(claim.actor)} sends heartbeats as the leader in term ${claim.term}`;
     case "stored":
-      return `${shownName(claim.actor)} stored ${describeWriteVersion(claim.version)}`;
+      return `${displayName(claim.actor)} stored ${describeWriteVersion(claim.version)}`;
     case "committed":
       return describeCommitted(claim);
     case "asked":
@@ -154,9 +154,9 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
     case "underWay":
       return `the ${describeTracedMessage(claim.message)} was still in flight`;
     case "neverSent":
-      return `${shownName(claim.from)} had not sent ${describeWriteVersion(claim.version)} to ${shownName(claim.to)}`;
+      return `${displayName(claim.from)} had not sent ${describeWriteVersion(claim.version)} to ${displayName(claim.to)}`;
     case "refusesWrites":
-      return `${shownName(claim.actor)} rejects replicated writes`;
+      return `${displayName(claim.actor)} rejects replicated writes`;
     case "began":
       return "the run had just started and had no leader";
     case "earlier":

@@ -16,7 +16,7 @@ import type { WorldEvent } from "../../../model/protocol/events/events.ts";
 import { isFaultCommand } from "../../../model/protocol/faults/faultTable.ts";
 import { longestLatency, shortestLatency } from "../../../model/protocol/network/latency.ts";
 import type { Routing } from "../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { describeFault, type FaultContext } from "../../store/faults/faultDisplay.ts";
 import { formatAddress, formatDurationRange, formatList, formatNames, formatPercent } from "../../store/format.ts";
 import { describeMembershipCommand, describeOperatorCommand } from "../../store/membership/membershipText.ts";
@@ -148,7 +148,7 @@ function describeRandomFaultPlan(plan: RandomFaultPlan | undefined, { isSharded 
 /** Describes a step in moving a replica to another machine. Returns undefined if the command names no replica. */
 function describeMoveStep(command: Command): string | undefined {
   if (!("replicaId" in command)) return undefined;
-  const replicaName = shownName(command.replicaId);
+  const replicaName = displayName(command.replicaId);
   if (command.kind === "crash") return `${replicaName} shuts down to move to another machine`;
   if (command.kind === "restart") return `${replicaName} starts on its new machine`;
   return `The leader is asked to transfer leadership to ${replicaName} before it moves`;
@@ -159,7 +159,7 @@ function describeRandomFaultCommand(command: Command): string | undefined {
   if (command.kind === "heal") return "the partition heals";
   if (command.kind === "partition") return "a zone is isolated";
   if (!("replicaId" in command)) return undefined;
-  const replicaName = shownName(command.replicaId);
+  const replicaName = displayName(command.replicaId);
   switch (command.kind) {
     case "crash":
       return `${replicaName} is killed`;
@@ -192,7 +192,7 @@ export function describeExecutedCommand(
     case "gameDay":
       return `Random fault: ${describeRandomFaultCommand(command) ?? defaultText}`;
     case "time":
-      return command.kind === "resume" ? `${shownName(command.replicaId)} resumes after its pause` : defaultText;
+      return command.kind === "resume" ? `${displayName(command.replicaId)} resumes after its pause` : defaultText;
     case "script":
       return defaultText.replace(/^You /, "The script ");
     case "move":
@@ -205,7 +205,7 @@ export function describeExecutedCommand(
 }
 
 function describeLink(from: Address, to: Address, quality: LinkQuality | undefined): string {
-  const link = `${from === CONTROLLER ? "The controller" : shownName(from)} to ${formatAddress(to)}`;
+  const link = `${from === CONTROLLER ? "The controller" : displayName(from)} to ${formatAddress(to)}`;
   return quality === undefined
     ? `${link} uses the network's settings again`
     : `${link}: ${describeLinkQuality(quality)}`;
@@ -224,7 +224,7 @@ function describeMessage({ action }: Extract<Command, { kind: "message" }>): str
 
 function describeWrite({ client, draft }: Extract<Command, { kind: "write" }>, context: NarrationContext): string {
   const item = formatItem(draft.id, context, getWrittenName(draft));
-  return `You asked ${shownName(client)} to ${draft.kind === "put" ? "write" : "delete"} ${item}`;
+  return `You asked ${displayName(client)} to ${draft.kind === "put" ? "write" : "delete"} ${item}`;
 }
 
 /** A command that was executed, as one sentence without a full stop. */
@@ -238,9 +238,9 @@ export function describeCommand(command: Command, at: Micros, context: Narration
     case "restoreBackup":
       return describeBackupCommand(command);
     case "read":
-      return `You asked ${shownName(command.client)} to read ${formatItem(command.id, context)}`;
+      return `You asked ${displayName(command.client)} to read ${formatItem(command.id, context)}`;
     case "search":
-      return `You asked ${shownName(command.client)} to search`;
+      return `You asked ${displayName(command.client)} to search`;
     case "setNetwork":
       return `Network: ${describeLinkQuality(command.quality)}`;
     case "setLink":
@@ -263,7 +263,7 @@ export function describeCommand(command: Command, at: Micros, context: Narration
     case "addMachine":
       return "You added a machine";
     case "removeMachine":
-      return `You removed ${shownName(command.machine)} from the cluster`;
+      return `You removed ${displayName(command.machine)} from the cluster`;
     case "setMode":
       return `You chose ${command.mode} replication: ${describeMode(command.mode, context)}`;
     case "setQuorum":

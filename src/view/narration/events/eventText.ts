@@ -11,7 +11,7 @@ import {
 } from "../../../model/protocol/events/events.ts";
 import type { Version, WriteOperation } from "../../../model/protocol/item.ts";
 import type { MetadataEvent } from "../../../model/protocol/leaderless/metadata.ts";
-import { shownName, withNamesAsOf, withShownNames } from "../../names/shownNames.ts";
+import { displayName, withNamesAsOf, withShownNames } from "../../names/shownNames.ts";
 import { labelMember } from "../../store/controller/controllerStatusText.ts";
 import { formatCount, formatNames } from "../../store/format.ts";
 import {
@@ -30,7 +30,8 @@ export type EventImportance = "turn" | "step" | "routine";
 
 /** A version in words: "entry 42 of term 3". Without a leader: "the write that r2 timestamped 3.214 s". */
 export function describeWriteVersion({ term, logIndex, stamp }: Version): string {
-  if (stamp !== undefined) return `the write that ${shownName(stamp.coordinator)} timestamped ${formatClock(stamp.at)}`;
+  if (stamp !== undefined)
+    return `the write that ${displayName(stamp.coordinator)} timestamped ${formatClock(stamp.at)}`;
   return `entry ${logIndex} of term ${term}`;
 }
 
@@ -41,7 +42,7 @@ function describeOperation(operation: WriteOperation, context: NarrationContext)
 type EventOf<Kind extends ReplicaEvent["kind"]> = Extract<ReplicaEvent, { readonly kind: Kind }>;
 
 function describeRefusal(actorName: string, { candidate, term, reason, preVote }: EventOf<"voteRefused">): string {
-  const asker = shownName(candidate);
+  const asker = displayName(candidate);
   const reasonText = {
     logBehind: `${asker}'s log is behind`,
     alreadyVoted: `${actorName} has already voted in term ${term}`,
@@ -77,7 +78,7 @@ function describeNewLeader(actorName: string, { term, votes }: EventOf<"becameLe
 function describeAwaited(actorName: string, { replicas, dropped }: EventOf<"waitsFor">): string {
   if (dropped !== undefined)
     return `${actorName} stops waiting for ${formatNames(dropped)} without the controller's consent`;
-  const followers = replicas.filter((id) => shownName(id) !== actorName);
+  const followers = replicas.filter((id) => displayName(id) !== actorName);
   return `${actorName} now waits for ${formatNames(followers) || "no follower"} before it acknowledges a write`;
 }
 
@@ -107,8 +108,8 @@ function describeReplicaEvent(actorName: string, fact: ReplicaEvent, { hasContro
         : `${actorName} asks for votes in term ${fact.term}`;
     case "voteGranted":
       return fact.preVote
-        ? `${actorName} would vote for ${shownName(fact.candidate)} in term ${fact.term}`
-        : `${actorName} votes for ${shownName(fact.candidate)} in term ${fact.term}`;
+        ? `${actorName} would vote for ${displayName(fact.candidate)} in term ${fact.term}`
+        : `${actorName} votes for ${displayName(fact.candidate)} in term ${fact.term}`;
     case "voteRefused":
       return describeRefusal(actorName, fact);
     case "becameLeader":
@@ -116,28 +117,28 @@ function describeReplicaEvent(actorName: string, fact: ReplicaEvent, { hasContro
     case "steppedDown":
       return describeStepDown(actorName, fact);
     case "leaderHeard":
-      return `${actorName} follows ${shownName(fact.leader)} in term ${fact.term}`;
+      return `${actorName} follows ${displayName(fact.leader)} in term ${fact.term}`;
     case "rolledBack":
       return describeRollback(actorName, fact);
     case "logFolded":
       return `${actorName} compacted its log up to entry ${fact.lastIncludedIndex} into a snapshot`;
     case "letterKept":
-      return `${actorName} stores a hint for ${shownName(fact.for)}, which did not confirm a write in time`;
+      return `${actorName} stores a hint for ${displayName(fact.for)}, which did not confirm a write in time`;
     case "lettersHandedOver":
-      return `${actorName} delivered ${plural(fact.letters, "hint")} to ${shownName(fact.to)}`;
+      return `${actorName} delivered ${plural(fact.letters, "hint")} to ${displayName(fact.to)}`;
     case "versionDropped":
       return `${actorName} dropped the oldest version of ${fact.id}: the item has too many siblings`;
     case "recordThrownAway":
       return `${actorName} found a corrupt record and discarded it`;
     case "snapshotOffered":
-      return `${actorName} sends ${shownName(fact.to)} a snapshot: ${plural(fact.items, "item")} up to entry ${fact.lastIncludedIndex}`;
+      return `${actorName} sends ${displayName(fact.to)} a snapshot: ${plural(fact.items, "item")} up to entry ${fact.lastIncludedIndex}`;
     case "snapshotInstalled":
       return `${actorName} installed the snapshot: ${plural(fact.items, "item")} up to entry ${fact.lastIncludedIndex}${fact.undone > 0 ? `, ${describeUndoneCount(fact.undone)}` : ""}`;
     case "writeRefused":
       if (fact.leader === undefined) return `${actorName} rejected a write: it does not know who the leader is`;
-      if (shownName(fact.leader) === actorName)
+      if (displayName(fact.leader) === actorName)
         return `${actorName} rejected a write: the leadership is still changing hands`;
-      return `${actorName} rejected a write: ${shownName(fact.leader)} is the leader`;
+      return `${actorName} rejected a write: ${displayName(fact.leader)} is the leader`;
     case "logFull":
       return `${actorName} rejected a write: its log is full`;
     case "degraded":
@@ -151,13 +152,13 @@ function describeReplicaEvent(actorName: string, fact: ReplicaEvent, { hasContro
     case "promoted":
       return `${actorName} starts term ${fact.term} without asking for votes`;
     case "transferStarted":
-      return `${actorName} is transferring leadership to ${shownName(fact.to)}, and rejects writes until then`;
+      return `${actorName} is transferring leadership to ${displayName(fact.to)}, and rejects writes until then`;
     case "transferFailed":
-      return `${shownName(fact.to)} did not take over in time: ${actorName} stays leader and accepts writes again`;
+      return `${displayName(fact.to)} did not take over in time: ${actorName} stays leader and accepts writes again`;
     case "takeoverStarted":
       return fact.predecessor === undefined
         ? `${actorName} is being promoted, and rejects writes until that is done`
-        : `${actorName} waits for the silent ${shownName(fact.predecessor)}, and rejects writes until then`;
+        : `${actorName} waits for the silent ${displayName(fact.predecessor)}, and rejects writes until then`;
     case "takeoverEnded":
       return `${actorName} has taken over, and accepts writes`;
     case "damageFound":
@@ -180,7 +181,7 @@ function describeReplicaEvent(actorName: string, fact: ReplicaEvent, { hasContro
 }
 
 function describeAnswer(actorName: string, fact: Extract<ClientEvent, { readonly kind: "answered" }>): string {
-  const replicaName = shownName(fact.by);
+  const replicaName = displayName(fact.by);
   const latencyText = formatDuration(fact.latency);
   if (fact.question === "get")
     return `${replicaName} answered ${actorName}'s read ${fact.found > 0 ? "" : "with nothing "}in ${latencyText}`;
@@ -197,10 +198,10 @@ function describeClientEvent(actorName: string, fact: ClientEvent, context: Narr
       return `${actorName}'s ${describeOperation(fact.operation, context)} ${fact.lacksMetadata ? "was refused without the metadata's leader" : "failed"}: nothing was written`;
     case "redirected":
       return fact.to === undefined
-        ? `${shownName(fact.by)} could not tell ${actorName} who the leader is`
-        : `${shownName(fact.by)} redirected ${actorName} to ${shownName(fact.to)}`;
+        ? `${displayName(fact.by)} could not tell ${actorName} who the leader is`
+        : `${displayName(fact.by)} redirected ${actorName} to ${displayName(fact.to)}`;
     case "connectionRefused":
-      return `${shownName(fact.by)} is down: its machine refused ${actorName}'s request`;
+      return `${displayName(fact.by)} is down: its machine refused ${actorName}'s request`;
     case "answered":
       return describeAnswer(actorName, fact);
     case "unanswered":
@@ -230,13 +231,13 @@ function describeWorldEvent(event: ClusterEvent, fact: WorldEvent, context: Narr
     case "commandDone":
       return describeExecutedCommand(fact, event.at, context);
     case "leaderAppointed":
-      return `The controller appointed ${shownName(fact.leader)} as the leader of term ${fact.term}${fact.isUnclean ? " in an unclean election" : ""}`;
+      return `The controller appointed ${displayName(fact.leader)} as the leader of term ${fact.term}${fact.isUnclean ? " in an unclean election" : ""}`;
     case "inSyncChanged":
       return `The controller ${describeInSyncChange(fact)}, which is now ${formatNames(fact.inSync) || "empty"}`;
     case "declaredDown":
-      return `The controller declared ${shownName(fact.replicaId)} down ${fact.cause === "silence" ? "after missing its pings" : "when its connection closed"}`;
+      return `The controller declared ${displayName(fact.replicaId)} down ${fact.cause === "silence" ? "after missing its pings" : "when its connection closed"}`;
     case "declaredUp":
-      return `The controller heard from ${shownName(fact.replicaId)} again`;
+      return `The controller heard from ${displayName(fact.replicaId)} again`;
     case "controllerStopped":
       return fact.canElect
         ? "The controller has no leading member: a majority of its members will elect one"
@@ -251,9 +252,9 @@ function describeWorldEvent(event: ClusterEvent, fact: WorldEvent, context: Narr
     case "memberReadmitted":
       return describeMetadataEvent(labelMember(fact.member, context.hasMachines === true), fact);
     case "replicaAdded":
-      return `${shownName(fact.replicaId)} starts with an empty disk`;
+      return `${displayName(fact.replicaId)} starts with an empty disk`;
     case "replicaLeft":
-      return `${shownName(fact.replicaId)} has left the cluster`;
+      return `${displayName(fact.replicaId)} has left the cluster`;
     case "membersTold":
       return `The operator tells all replicas: ${describeMembers(fact.configuration.members)}`;
     case "orderEnded":
@@ -269,7 +270,7 @@ function describeWorldEvent(event: ClusterEvent, fact: WorldEvent, context: Narr
     case "networkFull":
       return `The network is saturated: ${formatCount(fact.limit)} messages are in flight, so new ones are dropped`;
     case "storeDiffers":
-      return `The data on ${shownName(fact.replicaId)} differs from its log, which is a bug in Replicascope: its recall is unknown`;
+      return `The data on ${displayName(fact.replicaId)} differs from its log, which is a bug in Replicascope: its recall is unknown`;
     case "writeLost":
       return `The acknowledged write of ${formatItem(fact.id, context)} is lost: ${describeWriteVersion(fact.version)}${fact.to === undefined ? "" : ` was overwritten by ${describeWriteVersion(fact.to)}`}`;
   }
@@ -291,9 +292,9 @@ export function describeEvent(event: ClusterEvent, context: NarrationContext): s
   return withNamesAsOf(event.at, () => {
     switch (event.source) {
       case "replica":
-        return describeReplicaEvent(shownName(event.replicaId), event.fact, context);
+        return describeReplicaEvent(displayName(event.replicaId), event.fact, context);
       case "client":
-        return describeClientEvent(shownName(event.clientId), event.fact, context);
+        return describeClientEvent(displayName(event.clientId), event.fact, context);
       case "world":
         return describeWorldEvent(event, event.fact, context);
     }

@@ -10,7 +10,7 @@ import {
   isNextFact,
   type WorldEvent,
 } from "../../../model/protocol/events/events.ts";
-import { shownName, withNamesAsOf } from "../../names/shownNames.ts";
+import { displayName, withNamesAsOf } from "../../names/shownNames.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../../store/events/failedElections.ts";
 import { formatCount, formatNames } from "../../store/format.ts";
 import { describeEvent, isAtRisk, type NarrationContext } from "./eventText.ts";
@@ -188,7 +188,7 @@ function describeCause(cause: ClusterEvent | undefined, context: NarrationContex
     return context.hasController ? " at once" : " at once: a majority has different entries in their place";
   if (cause.source === "replica") {
     const verb = cause.fact.kind === "rolledBack" ? "rolled back" : "installed a snapshot";
-    return ` when ${shownName(cause.replicaId)} ${verb}`;
+    return ` when ${displayName(cause.replicaId)} ${verb}`;
   }
   const sentence = describeEvent(cause, context);
   const subject = SUBJECTS.find((candidate) => sentence.startsWith(candidate));
@@ -203,8 +203,8 @@ function describeElection({
   const { term, preVote } = (elections.at(-1) ?? elections[0]).fact;
   const countText = `${isCountLowerBound ? "at least " : ""}${formatCount(elections.length)} times`;
   return preVote
-    ? `${shownName(replicaId)} has requested pre-votes ${countText} without winning a majority for term ${term}`
-    : `${shownName(replicaId)} has stood for election ${countText} without winning, and is now in term ${term}`;
+    ? `${displayName(replicaId)} has requested pre-votes ${countText} without winning a majority for term ${term}`
+    : `${displayName(replicaId)} has stood for election ${countText} without winning, and is now in term ${term}`;
 }
 
 function describeUnknownWrites(writes: readonly UnknownEvent[]): string {

@@ -11,7 +11,7 @@ function createPowerOnButton(facts: StoryState): StoryButton | undefined {
     return createRestartButton(first.replicaId);
   return {
     label: "Power on the cluster",
-    action: { kind: "give", commands: [first, ...otherCommands], name: "Power on", isRouted: true },
+    action: { kind: "sendCommands", commands: [first, ...otherCommands], name: "Power on", namesMachines: true },
   };
 }
 
@@ -19,13 +19,13 @@ function createPowerOnButton(facts: StoryState): StoryButton | undefined {
 export function narrateAllDown(facts: StoryState, total: number): Story {
   const noun = facts.sharded === undefined ? "replica" : "machine";
   const subject = total === 1 ? `the only ${noun} is` : `all ${spellNumber(total)} ${noun}s are`;
-  const step = createPowerOnButton(facts);
+  const button = createPowerOnButton(facts);
   return {
     explainedFailures: "writeOutage",
-    sentence: `Writes have stopped: ${subject} down.`,
+    headline: `Writes have stopped: ${subject} down.`,
     reason: `${facts.controller?.status === "down" ? "So is the controller. " : ""}A crash erases a replica's memory, but its disk survives.`,
     question: total === 1 ? "What will it remember?" : "What will they remember?",
-    ...(step === undefined ? {} : { step }),
+    ...(button === undefined ? {} : { button }),
   };
 }
 
@@ -36,8 +36,8 @@ export function narratePowerOutage(facts: StoryState): Story | undefined {
   if (total === 0) return undefined;
   const story = narrateAllDown(facts, total);
   // Other stories count only voters, so a count that includes other replicas would contradict them.
-  const voters = facts.replicas.filter(({ membership = "voter" }) => membership === "voter").length;
-  return facts.sharded === undefined && voters !== total
-    ? { ...story, sentence: "Writes have stopped: every replica is down." }
+  const voterCount = facts.replicas.filter(({ membership = "voter" }) => membership === "voter").length;
+  return facts.sharded === undefined && voterCount !== total
+    ? { ...story, headline: "Writes have stopped: every replica is down." }
     : story;
 }

@@ -17,7 +17,7 @@ import { compareWriteLatency } from "../writes/writeLatency.ts";
 import { canWriteWithout } from "./slowdownStories.ts";
 
 function isFar({ conditions }: ReplicaSummary): boolean {
-  return conditions.distance !== undefined;
+  return conditions.extraLatency !== undefined;
 }
 
 const MAX_NAMED_REPLICAS = 2;
@@ -29,13 +29,13 @@ function describeDistantReplicas(distantReplicas: readonly ReplicaSummary[]): st
 function suggestMovingBack([first, ...otherReplicas]: readonly [ReplicaSummary, ...ReplicaSummary[]]): StorySuggestion {
   const moveBackCommand = ({ replicaId }: ReplicaSummary) => ({ kind: "distance", replicaId, extra: ZERO }) as const;
   const subject = otherReplicas.length > 0 ? "them" : nameOf(first.replicaId);
-  const step = createCommandButton(
+  const button = createCommandButton(
     `Bring ${subject} back`,
     moveBackCommand(first),
     ...otherReplicas.map(moveBackCommand),
   );
-  if (otherReplicas.length > 0) return { question: "What if they were nearby again?", step };
-  return { subjectId: first.replicaId, question: `What if ${subject} were nearby again?`, step };
+  if (otherReplicas.length > 0) return { question: "What if they were nearby again?", button };
+  return { subjectId: first.replicaId, question: `What if ${subject} were nearby again?`, button };
 }
 
 /** Formats these clients' write latency, such as "52 ms (was 49 ms)". Undefined until a write completes. */
@@ -49,7 +49,7 @@ function formatLatencyChange(context: StoryContext, selectedClients: readonly Cl
 
 /** Compares the write latency of nearby clients with the latency of the clients attached to `distantReplica`. */
 function describeWriteLatency(context: StoryContext, distantReplica: ReplicaSummary): string {
-  const { clients, replicas } = context.facts;
+  const { clients, replicas } = context.state;
   const isNear = ({ homeReplica }: ClientSummary) =>
     !replicas.some((replica) => replica.replicaId === homeReplica && isFar(replica));
   const homeClients = clients.filter(({ homeReplica }) => homeReplica === distantReplica.replicaId);
@@ -67,12 +67,12 @@ function describeWriteLatency(context: StoryContext, distantReplica: ReplicaSumm
 }
 
 /** True if distance alone determines which replicas a write waits for. */
-function isOnlyDistance({ run, facts, health }: StoryContext): boolean {
+function isLatencyOnlyFactor({ run, state, health }: StoryContext): boolean {
   const isSlowed = ({ conditions }: ReplicaSummary) => conditions.slowFactor > 1 || conditions.extraDiskSync > 0;
   return (
     run.network.overrides.length === 0 &&
     run.cluster.regions.length === 0 &&
-    facts.disconnectedLinks.length === 0 &&
+    state.disconnectedLinks.length === 0 &&
     !health.liveReplicas.some(isSlowed)
   );
 }
@@ -84,39 +84,39 @@ export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSu
   if (first === undefined || !(leader ? canAcknowledgeWrites(health, leader) : canAllCoordinateWrites(health)))
     return undefined;
   const distantReplicas = [first, ...otherReplicas] as const;
-  const lastDistanceCommand = history.executedCommands.findLast(({ command }) => command.kind === "distance")?.command;
+  const lastLatencyCommand = history.executedCommands.findLast(({ command }) => command.kind === "distance")?.command;
   const distantReplica =
     distantReplicas.find(
-      ({ replicaId }) => lastDistanceCommand?.kind === "distance" && lastDistanceCommand.replicaId === replicaId,
+      ({ replicaId }) => lastLatencyCommand?.kind === "distance" && lastLatencyCommand.replicaId === replicaId,
     ) ?? first;
   const [subject, pronoun] = [describeDistantReplicas(distantReplicas), otherReplicas.length === 0 ? "it" : "them"];
   const reason = describeWriteLatency(context, distantReplica);
   const moveBackSuggestion = { reason, ...suggestMovingBack(distantReplicas) };
   if (leader !== undefined && distantReplicas.includes(leader)) {
     return {
-      sentence: `${nameOf(leader.replicaId)} is far away, and every write goes through it.`,
+      headline: `${nameOf(leader.replicaId)} is far away, and every write goes through it.`,
       ...moveBackSuggestion,
     };
   }
-  if (!isOnlyDistance(context)) return { sentence: `${subject}.`, ...moveBackSuggestion };
+  if (!isLatencyOnlyFactor(context)) return { headline: `${subject}.`, ...moveBackSuggestion };
   if (!canWriteWithout(health, leader, isFar)) {
-    const sentence =
+    const headline =
       otherReplicas.length === 0
         ? `${subject}, and every write waits for it.`
         : pickFittingHeadline(`${subject}. Writes need at least one of them.`, `${subject}. Writes must wait longer.`);
-    return { sentence, ...moveBackSuggestion };
+    return { headline, ...moveBackSuggestion };
   }
-  const sentence = `${subject}. Writes don't wait for ${pronoun}.`;
+  const headline = `${subject}. Writes don't wait for ${pronoun}.`;
   const synchronousConfig = { ...config, mode: "synchronous", synchronousDegrades: false } as const;
   // An in-sync set drops a distant follower even in synchronous mode.
   if (
     leader === undefined ||
     leader.awaited !== undefined ||
-    !canAcknowledgeWrites(assessClusterHealth(health.facts, synchronousConfig), leader)
+    !canAcknowledgeWrites(assessClusterHealth(health.inputs, synchronousConfig), leader)
   )
-    return { sentence, ...moveBackSuggestion };
-  const step = createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" });
-  return { sentence, reason, question: "What if writes waited for every replica?", step };
+    return { headline, ...moveBackSuggestion };
+  const button = createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" });
+  return { headline, reason, question: "What if writes waited for every replica?", button };
 }
 
 /** True if the last command moved a replica. That story then takes priority over earlier faults. */
@@ -131,10 +131,10 @@ export function explainSlowVotes({
 }: StoryContext): (StorySuggestion & Pick<Story, "reason">) | undefined {
   const { liveReplicas, majority } = health;
   const [first, ...otherReplicas] = liveReplicas.filter(isFar);
-  const distances = liveReplicas.map(({ conditions }) => conditions.distance ?? ZERO).sort((a, b) => a - b);
+  const latencies = liveReplicas.map(({ conditions }) => conditions.extraLatency ?? ZERO).sort((a, b) => a - b);
   // The best case: the nearest replica is the candidate, and waits for the last vote of a majority.
-  const quorumDistance = (distances[0] ?? 0) + (distances[majority - 1] ?? 0);
-  if (first === undefined || majority < 2 || 2 * quorumDistance < config.electionTimeout.min) return undefined;
+  const quorumLatency = (latencies[0] ?? 0) + (latencies[majority - 1] ?? 0);
+  if (first === undefined || majority < 2 || 2 * quorumLatency < config.electionTimeout.min) return undefined;
   return {
     reason: "Votes travel so far that a candidate may time out before they arrive.",
     ...suggestMovingBack([first, ...otherReplicas]),

@@ -33,15 +33,15 @@ interface LastFault {
 
 const MESSAGE_STORIES: Readonly<Record<Extract<Command, { kind: "message" }>["action"]["kind"], Story>> = {
   drop: {
-    sentence: "One message was dropped.",
+    headline: "One message was dropped.",
     reason: "Any network can lose a message, so clients use timeouts and replicas send again.",
   },
   delay: {
-    sentence: "One message was delayed.",
+    headline: "One message was delayed.",
     reason: "Any network can delay a message, so clients use timeouts and replicas send again.",
   },
   duplicate: {
-    sentence: "One message was duplicated.",
+    headline: "One message was duplicated.",
     reason: "A replica that receives the same version twice stores it once.",
   },
 };
@@ -76,7 +76,7 @@ function narrateActiveFault(context: StoryContext, { command, replica, leader }:
 
 function explainWipe(context: StoryContext, replica: ReplicaSummary, at: Micros): string {
   if (replica.role === "leader") return "It leads with the data that it has now.";
-  const lacksOlderData = replica.lagEntries > 0 && replica.lag >= timeBetween(at, context.facts.virtualNow);
+  const lacksOlderData = replica.lagEntries > 0 && replica.lag >= timeBetween(at, context.state.virtualNow);
   return replica.isEmpty || lacksOlderData || hasBacklog(context, replica)
     ? "It still lacks data that other replicas have."
     : "It has since copied what the other replicas had then.";
@@ -88,42 +88,42 @@ function describePastFault(context: StoryContext, { command, at, replica, leader
   const replicaName = nameOf(replica.replicaId);
   const isElectedLeader = replica === leader && electsLeader(context.config);
   if (command.kind === "wipe")
-    return { sentence: `${replicaName} restarted with an empty disk.`, reason: explainWipe(context, replica, at) };
+    return { headline: `${replicaName} restarted with an empty disk.`, reason: explainWipe(context, replica, at) };
   if (command.kind === "pause" && command.lasts !== undefined && !replica.conditions.paused)
     return {
-      sentence: `${replicaName} was paused for ${formatDuration(command.lasts)}.`,
+      headline: `${replicaName} was paused for ${formatDuration(command.lasts)}.`,
       reason: "Its messages waited until it resumed.",
     };
   if (command.kind === "timeOut")
     return {
-      sentence: `${replicaName}'s election timer fired early.`,
+      headline: `${replicaName}'s election timer fired early.`,
       reason: context.config.rules.preVote
         ? "With pre-vote, replicas that still hear a leader refuse an election."
         : "Without pre-vote, a timeout starts a new term, even under a healthy leader.",
     };
   if (command.kind === "transfer" && isElectedLeader)
     return {
-      sentence: `Leadership has moved to ${replicaName}.`,
+      headline: `Leadership has moved to ${replicaName}.`,
       reason: "A planned transfer does not have to wait for a timeout.",
     };
   if (command.kind === "promote" && electsLeader(context.config))
     return {
-      sentence: `${replicaName} was promoted without an election.`,
+      headline: `${replicaName} was promoted without an election.`,
       reason: "No vote checked that it had every acknowledged write.",
     };
   return undefined;
 }
 
 function narratePastFault(context: StoryContext, fault: LastFault): Story | undefined {
-  const { facts, health } = context;
+  const { state, health } = context;
   const target = fault.leader ?? health.liveReplicas[0];
-  if (target === undefined || timeBetween(fault.at, facts.virtualNow) > PAST_FAULT_STORY_TIME) return undefined;
+  if (target === undefined || timeBetween(fault.at, state.virtualNow) > PAST_FAULT_STORY_TIME) return undefined;
   const faultStory = describePastFault(context, fault);
   return (
     faultStory && {
       ...faultStory,
       question: "What if the network fails instead?",
-      step: createIsolateButton(target.replicaId, facts.clients),
+      button: createIsolateButton(target.replicaId, state.clients),
     }
   );
 }
@@ -141,7 +141,7 @@ export function narrateLastFault(context: StoryContext, leader?: ReplicaSummary)
   const lastCommand = history.executedCommands.findLast(
     ({ command, isByUser }) => isByUser || command.kind !== "resume",
   );
-  if (lastCommand === undefined || !lastCommand.isByUser || health.total === 1) return undefined;
+  if (lastCommand === undefined || !lastCommand.isByUser || health.voterCount === 1) return undefined;
   const { command, event } = lastCommand;
   const replica = health.liveReplicas.find(
     ({ replicaId }) => "replicaId" in command && replicaId === command.replicaId,

@@ -77,50 +77,50 @@ function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): Sto
     replica.role === "leader" ? "What does a search there find?" : `What does a search on ${replicaName} find?`;
   // After a long rewind, the feed no longer has the clients' events, so waiting would not reveal a write.
   const isFeedTrimmed =
-    context.facts.feedOmitted > 0 && context.history.events.every(({ source }) => source !== "client");
+    context.state.droppedEventCount > 0 && context.history.events.every(({ source }) => source !== "client");
   const canMissWrite = findUnreachableReplicas(context.health, replica).some((candidate) =>
     isReachableByClient(context.health, candidate),
   );
   if (missedWrite === undefined && canMissWrite && !isFeedTrimmed && context.run.workload.writesPerSecond > 0) {
     return suggestWaitingForWrite(context, question, WAIT_FOR_WRITE_NOTE);
   }
-  const isItemQueried = missedWrite === undefined || context.facts.query.itemId === missedWrite.id;
+  const isItemQueried = missedWrite === undefined || context.state.query.itemId === missedWrite.id;
   return isItemQueried
-    ? { question: "What happens when the partition heals?", step: createHealButton() }
-    : { question, step: createSearchButton(`Search on ${replicaName}`, replicaId, missedWrite.sequence) };
+    ? { question: "What happens when the partition heals?", button: createHealButton() }
+    : { question, button: createSearchButton(`Search on ${replicaName}`, replicaId, missedWrite.sequence) };
 }
 
 /** Suggests a next step for a replica that is down, isolated or paused. */
 export function suggestRecovery(context: StoryContext, replica: ReplicaSummary, isIsolated: boolean): StorySuggestion {
   const { replicaId: subjectId, alive } = replica;
   const replicaName = nameOf(subjectId);
-  if (!alive) return { subjectId, question: `What has ${replicaName} missed?`, step: createRestartButton(subjectId) };
+  if (!alive) return { subjectId, question: `What has ${replicaName} missed?`, button: createRestartButton(subjectId) };
   return isIsolated
     ? { subjectId, ...suggestForIsolated(context, replica) }
     : {
         subjectId,
         question: `What will ${replicaName} know when it resumes?`,
-        step: createResumeButton(subjectId),
+        button: createResumeButton(subjectId),
       };
 }
 
 /** Finds the clients that can reach `leader` but no replica on the other side of the partition. */
-function findIsolatedClients({ facts, health }: StoryContext, leader: ReplicaSummary): readonly ClientSummary[] {
+function findIsolatedClients({ state, health }: StoryContext, leader: ReplicaSummary): readonly ClientSummary[] {
   const unreachableReplicas = findUnreachableReplicas(health, leader);
-  return facts.clients.filter(
+  return state.clients.filter(
     ({ clientId }) =>
-      isConnected(facts.disconnectedLinks, clientId, leader.replicaId) &&
-      unreachableReplicas.every(({ replicaId }) => !isConnected(facts.disconnectedLinks, clientId, replicaId)),
+      isConnected(state.disconnectedLinks, clientId, leader.replicaId) &&
+      unreachableReplicas.every(({ replicaId }) => !isConnected(state.disconnectedLinks, clientId, replicaId)),
   );
 }
 
 /** True if `selectedClients` are the only blocked clients and no other client shares their replicas. */
-function areOnlyBlockedClients({ facts, health }: StoryContext, selectedClients: readonly ClientSummary[]): boolean {
+function areOnlyBlockedClients({ state, health }: StoryContext, selectedClients: readonly ClientSummary[]): boolean {
   const writableLeaders = health.leaders.filter((leader) => canAcknowledgeWrites(health, leader));
-  return facts.clients.every((client) => {
+  return state.clients.every((client) => {
     if (selectedClients.includes(client)) return true;
     const canWrite = writableLeaders.some(({ replicaId }) =>
-      isConnected(facts.disconnectedLinks, client.clientId, replicaId),
+      isConnected(state.disconnectedLinks, client.clientId, replicaId),
     );
     return canWrite && selectedClients.every(({ homeReplica }) => homeReplica !== client.homeReplica);
   });
@@ -135,7 +135,7 @@ function describeIsolatedLeader(context: StoryContext, leader: ReplicaSummary): 
   const isolatedClients = findIsolatedClients(context, leader);
   if (isolatedClients.length === 0 || context.losses.total > 0) return `${state} and cannot acknowledge writes.`;
   const leaderHeadline = `Nothing is lost, but ${leaderName} cannot acknowledge writes.`;
-  const clientsHeadline = `Nothing is lost, but ${formatClientsByReplica(isolatedClients, context.facts.clients)} must wait.`;
+  const clientsHeadline = `Nothing is lost, but ${formatClientsByReplica(isolatedClients, context.state.clients)} must wait.`;
   return areOnlyBlockedClients(context, isolatedClients)
     ? pickFittingHeadline(clientsHeadline, leaderHeadline)
     : leaderHeadline;
@@ -143,17 +143,17 @@ function describeIsolatedLeader(context: StoryContext, leader: ReplicaSummary): 
 
 /** The story when the only leader cannot reach a majority. */
 export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSummary): Story {
-  const { health, facts } = context;
+  const { health, state } = context;
   const leaderName = nameOf(leader.replicaId);
   const unreachableReplicas = findUnreachableReplicas(health, leader);
-  const sentence = describeIsolatedLeader(context, leader);
+  const headline = describeIsolatedLeader(context, leader);
   const canReachOthers = unreachableReplicas.some(
-    ({ replicaId }) => !facts.disconnectedLinks.some(({ from, to }) => from === leader.replicaId && to === replicaId),
+    ({ replicaId }) => !state.disconnectedLinks.some(({ from, to }) => from === leader.replicaId && to === replicaId),
   );
-  const healSuggestion = { question: "What happens when the partition heals?", step: createHealButton() };
+  const healSuggestion = { question: "What happens when the partition heals?", button: createHealButton() };
   if (canReachOthers) {
     return {
-      sentence,
+      headline,
       reason: `The partition is one-way: followers hear ${leaderName}, but their replies are dropped.`,
       ...healSuggestion,
     };
@@ -168,10 +168,10 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
     const remedy = lacksQuorum
       ? suggestFix(health, (healthAfter) => canAcknowledgeWrites(healthAfter, leader))
       : undefined;
-    return { sentence, reason, ...(remedy ?? healSuggestion) };
+    return { headline, reason, ...(remedy ?? healSuggestion) };
   }
   return {
-    sentence,
+    headline,
     reason: `${unreachableReplicas.length === health.liveReplicas.length - 1 ? "The followers" : "Some followers"} no longer hear from ${leaderName}, so they hold an election.`,
     ...suggestWaiting(context, "Who becomes their leader?", "Watch them vote."),
   };
@@ -183,18 +183,18 @@ export function narratePausedLeader(context: StoryContext, leader: ReplicaSummar
   const canOthersElect = context.health.liveReplicas.some(
     (replica) => replica !== leader && canWinElection(context.health, replica),
   );
-  const sentence = `Writes have stopped: the leader ${leaderName} is paused.`;
+  const headline = `Writes have stopped: the leader ${leaderName} is paused.`;
   return canOthersElect
     ? {
-        sentence,
+        headline,
         reason: "The followers no longer hear from it, so they hold an election.",
         ...suggestWaiting(context, "Who takes over?", "Watch them vote."),
       }
     : {
-        sentence,
+        headline,
         reason: "Too few followers are left to elect a new leader.",
         question: "How can writes resume?",
-        step: createResumeButton(leader.replicaId),
+        button: createResumeButton(leader.replicaId),
       };
 }
 
@@ -202,7 +202,7 @@ export function narratePausedLeader(context: StoryContext, leader: ReplicaSummar
 export function narrateChallengedLeader(context: StoryContext, leader: ReplicaSummary): Story {
   return {
     explainedFailures: "writeOutage",
-    sentence: `An election has started although ${nameOf(leader.replicaId)} is still leader.`,
+    headline: `An election has started although ${nameOf(leader.replicaId)} is still leader.`,
     reason: describeCandidates(context),
     ...suggestWaiting(context, "Who will win?", "Watch them vote."),
   };
@@ -211,10 +211,10 @@ export function narrateChallengedLeader(context: StoryContext, leader: ReplicaSu
 function narrateSameTermLeaders(rivalLeaders: readonly ReplicaSummary[]): Story {
   return {
     explainedFailures: "someFailures",
-    sentence: `Split brain: ${formatReplicaNames(rivalLeaders)} are leaders in one term.`,
+    headline: `Split brain: ${formatReplicaNames(rivalLeaders)} are leaders in one term.`,
     reason: "A safety rule is off, a disk lost a vote, or a promotion was forced.",
     question: "Which guarantees still hold?",
-    step: createGuaranteesButton(),
+    button: createGuaranteesButton(),
   };
 }
 
@@ -225,19 +225,19 @@ function narrateConnectedLeaders(context: StoryContext, leader: ReplicaSummary, 
     return {
       subjectId: leader.replicaId,
       explainedFailures: "writeOutage",
-      sentence: `The leader ${newLeaderName} is paused. ${oldLeaderName} still acts as leader.`,
+      headline: `The leader ${newLeaderName} is paused. ${oldLeaderName} still acts as leader.`,
       reason: `${oldLeaderName} has not heard that ${newLeaderName} was elected.`,
       question: `What happens when ${newLeaderName} resumes?`,
-      step: createResumeButton(leader.replicaId),
+      button: createResumeButton(leader.replicaId),
     };
   }
   if (!context.config.rules.rejectStaleTerms) {
     return {
       explainedFailures: "someFailures",
-      sentence: `${newLeaderName} and ${oldLeaderName} both act as leader.`,
+      headline: `${newLeaderName} and ${oldLeaderName} both act as leader.`,
       reason: "The rule that makes replicas reject a deposed leader is off.",
       question: "Which guarantees still hold?",
-      step: createGuaranteesButton(),
+      button: createGuaranteesButton(),
     };
   }
   const lostWritesStory = narrateLostWrites(context, leader);
@@ -247,7 +247,7 @@ function narrateConnectedLeaders(context: StoryContext, leader: ReplicaSummary, 
     return narrateHealthyCluster(context, leader);
   return {
     explainedFailures: "someFailures",
-    sentence: `${newLeaderName} was elected, but ${oldLeaderName} still acts as leader.`,
+    headline: `${newLeaderName} was elected, but ${oldLeaderName} still acts as leader.`,
     reason: `${oldLeaderName} is about to learn that ${newLeaderName} has replaced it.`,
     ...suggestWaiting(context, `What does ${oldLeaderName} do then?`, `Watch ${oldLeaderName}.`),
   };
@@ -272,14 +272,14 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
   if (!isResponsive(stale)) {
     return {
       explainedFailures: "someFailures",
-      sentence: `${oldLeaderName} is paused, and ${newLeaderName} took over.`,
+      headline: `${oldLeaderName} is paused, and ${newLeaderName} took over.`,
       reason: `${oldLeaderName} still thinks it is the leader.`,
       question: `What does ${oldLeaderName} do when it resumes?`,
-      step: createResumeButton(stale.replicaId),
+      button: createResumeButton(stale.replicaId),
     };
   }
   if (findReachableReplicas(health, leader).includes(stale)) return narrateConnectedLeaders(context, leader, stale);
-  const sentence = describeIsolatedLeader(context, stale);
+  const headline = describeIsolatedLeader(context, stale);
   const unawareText = `It doesn't know that ${newLeaderName} is now leader.`;
   if (canAcknowledgeWrites(health, stale)) {
     const willAcceptDoomedWrites =
@@ -288,35 +288,35 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
     return willAcceptDoomedWrites
       ? {
           explainedFailures: "someFailures",
-          sentence,
+          headline,
           reason: unawareText,
           ...suggestWaitingForWrite(context, healQuestion, `Wait until ${oldLeaderName} acknowledges the next write.`),
         }
       : {
           explainedFailures: "someFailures",
-          sentence,
+          headline,
           reason: unawareText,
           question: healQuestion,
-          step: createHealButton(),
+          button: createHealButton(),
         };
   }
   if (!canAcknowledgeWrites(health, leader)) {
     return {
       explainedFailures: "writeOutage",
-      sentence: `${newLeaderName} and ${oldLeaderName} both act as leader. Neither has a quorum.`,
+      headline: `${newLeaderName} and ${oldLeaderName} both act as leader. Neither has a quorum.`,
       reason: explainMissingQuorum(health, isResponsive(leader) ? leader : stale),
       question: "How can writes resume?",
-      step: createHealButton(),
+      button: createHealButton(),
     };
   }
   const reason = explainMissingQuorum(health, stale);
-  const { clients, disconnectedLinks } = context.facts;
+  const { clients, disconnectedLinks } = context.state;
   const baseStory = clients.every(({ clientId }) => isConnected(disconnectedLinks, clientId, leader.replicaId))
     ? {
-        sentence: `${newLeaderName} is now the leader. ${describeWrites(context, leader)}`,
-        reason: `${sentence} ${reason}`,
+        headline: `${newLeaderName} is now the leader. ${describeWrites(context, leader)}`,
+        reason: `${headline} ${reason}`,
       }
-    : { sentence, reason };
+    : { headline, reason };
   return (
     narrateStaleAnswer(context, stale) ?? {
       explainedFailures: "someFailures",

@@ -38,7 +38,7 @@ function explainLink(
       : "A client that gets no answer tries another replica.";
   }
   if (leader === undefined) {
-    return canAllCoordinateWrites(health) && config.writeQuorum < health.total
+    return canAllCoordinateWrites(health) && config.writeQuorum < health.voterCount
       ? `A write is sent to every replica, but needs only ${formatReplicaCount(config.writeQuorum)}.`
       : "A write that needs this link can time out.";
   }
@@ -49,16 +49,16 @@ function explainLink(
 export function narrateDisconnectedLink(context: StoryContext, link: Link, leader?: ReplicaSummary): Story | undefined {
   const { from, to } = link;
   const isDisconnected = (a: Address, b: Address): boolean =>
-    context.facts.disconnectedLinks.some((blocked) => blocked.from === a && blocked.to === b);
+    context.state.disconnectedLinks.some((blocked) => blocked.from === a && blocked.to === b);
   const reason = explainLink(context, link, leader);
   if (reason === undefined || !isDisconnected(from, to)) return undefined;
   return {
-    sentence: isDisconnected(to, from)
+    headline: isDisconnected(to, from)
       ? `${nameLink(link)} is down.`
       : `Messages from ${nameOf(from)} do not reach ${nameOf(to)}.`,
     reason,
     question: "What if the link worked again?",
-    step: createHealButton(),
+    button: createHealButton(),
   };
 }
 
@@ -75,9 +75,9 @@ export function narrateLossyLink(context: StoryContext, link: Link, leader?: Rep
     return { kind: "setLink", from: a, to: b, quality: deepEqual(quality, network.quality) ? undefined : quality };
   };
   return {
-    sentence: `${isMutual ? nameLink(link) : `The link from ${nameOf(from)} to ${nameOf(to)}`} drops ${formatPercent(loss)} of packets.`,
+    headline: `${isMutual ? nameLink(link) : `The link from ${nameOf(from)} to ${nameOf(to)}`} drops ${formatPercent(loss)} of packets.`,
     reason,
     question: "What if the link worked again?",
-    step: createCommandButton("Repair the link", repair(from, to), repair(to, from)),
+    button: createCommandButton("Repair the link", repair(from, to), repair(to, from)),
   };
 }

@@ -33,18 +33,18 @@ export function narrateDiskFault(
   const replicaName = nameOf(replicaId);
   if (disk.isLying) {
     return {
-      sentence: `${replicaName}'s disk confirms writes before they are safe.`,
+      headline: `${replicaName}'s disk confirms writes before they are safe.`,
       reason: `Clients cannot notice that while ${replicaName} keeps running.`,
       question: `What if ${replicaName} crashes now?`,
-      step: createKillButton(replicaId),
+      button: createKillButton(replicaId),
     };
   }
   if (conditions.extraDiskSync === 0) return undefined;
   return {
-    sentence: `${replicaName}'s disk takes ${formatDuration(conditions.extraDiskSync)} longer to sync.`,
+    headline: `${replicaName}'s disk takes ${formatDuration(conditions.extraDiskSync)} longer to sync.`,
     reason: explainSlowDisk(context, replica, leader),
     question: "What if the disk were healthy?",
-    step: createCommandButton("Restore disk speed", { kind: "disk", replicaId, syncTime: ZERO, lies: false }),
+    button: createCommandButton("Restore disk speed", { kind: "disk", replicaId, syncTime: ZERO, lies: false }),
   };
 }
 
@@ -52,10 +52,10 @@ export function narrateCorruptRecord({ replicaId, disk }: ReplicaSummary): Story
   if (!disk.isDamaged) return undefined;
   const replicaName = nameOf(replicaId);
   return {
-    sentence: `A record on ${replicaName}'s disk is corrupt.`,
+    headline: `A record on ${replicaName}'s disk is corrupt.`,
     reason: `Clients cannot notice that, because ${replicaName} answers from memory.`,
     question: `What if ${replicaName} has to restart?`,
-    step: createKillButton(replicaId),
+    button: createKillButton(replicaId),
   };
 }
 
@@ -78,10 +78,10 @@ export function narrateWrongClock(context: StoryContext, replica: ReplicaSummary
   const error =
     clockDrift === 0 ? `is ${clockOffset > 0 ? "ahead" : "behind"}` : `runs ${clockDrift > 0 ? "fast" : "slow"}`;
   return {
-    sentence: `${replicaName}'s clock ${error}.`,
+    headline: `${replicaName}'s clock ${error}.`,
     reason: explainWrongClock(context, replica),
     question: "What if it showed the right time?",
-    step: createCommandButton(`Correct ${replicaName}'s clock`, { kind: "clock", replicaId, offset: ZERO, drift: 0 }),
+    button: createCommandButton(`Correct ${replicaName}'s clock`, { kind: "clock", replicaId, offset: ZERO, drift: 0 }),
   };
 }
 
@@ -93,16 +93,16 @@ export function narrateRejectedReplication(
 ): Story | undefined {
   if (!replica.conditions.refusesWrites || (leader !== undefined && replica !== leader)) return undefined;
   const replicaName = nameOf(replica.replicaId);
-  const next = { question: "What if it accepted them again?", step: createAcceptWritesButton(replica.replicaId) };
+  const next = { question: "What if it accepted them again?", button: createAcceptWritesButton(replica.replicaId) };
   if (replica === leader) {
     return {
-      sentence: `${replicaName} would reject replicated writes, but is the leader.`,
+      headline: `${replicaName} would reject replicated writes, but is the leader.`,
       reason: "A leader gets its writes from clients, so this fault affects only a follower.",
       ...next,
     };
   }
   return {
-    sentence: `${replicaName} stores no new writes.`,
+    headline: `${replicaName} stores no new writes.`,
     reason: canAllCoordinateWrites(health)
       ? "Enough other replicas store each write."
       : "Some replicas cannot reach a quorum for a write.",

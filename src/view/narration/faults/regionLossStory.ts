@@ -20,55 +20,60 @@ function formatRegions(regions: readonly Region[]): string {
   return formatList(regions.map(({ name }) => truncateName(name, MAX_NAME_CHARS)));
 }
 
-/** Replaces one of the `equivalents` in the headline with `clause`, or else adds `clause` where there is space. */
-function withClause(story: Story, clause: string, equivalents: readonly string[]): Story {
+/** Replaces one of the `phrasePatterns` in the headline with `clause`, or else adds `clause` where there is space. */
+function withClause(story: Story, clause: string, phrasePatterns: readonly string[]): Story {
   // A phrase must be a whole clause, and not the end of a longer list of names.
-  const phrase = new RegExp(`(^|[:.] )(?:${equivalents.join("|")})(?=[.])`);
-  const sentence = phrase.test(story.sentence)
-    ? story.sentence.replace(phrase, (_, prefix: string) => `${prefix}${clause}`)
-    : `${clause}. ${story.sentence}`;
-  return pickFittingHeadline(sentence, story.sentence) === sentence
-    ? { ...story, sentence }
+  const phrase = new RegExp(`(^|[:.] )(?:${phrasePatterns.join("|")})(?=[.])`);
+  const headline = phrase.test(story.headline)
+    ? story.headline.replace(phrase, (_, prefix: string) => `${prefix}${clause}`)
+    : `${clause}. ${story.headline}`;
+  return pickFittingHeadline(headline, story.headline) === headline
+    ? { ...story, headline }
     : { ...story, reason: prefixReason(story, clause) };
 }
 
 /** Offers the whole region back where the story offers to restart or replace one of its replicas. */
-function withRestoreButton(story: Story, { facts }: StoryContext, downRegions: readonly Region[]): Story {
+function withRestoreButton(story: Story, { state }: StoryContext, downRegions: readonly Region[]): Story {
   const { subjectId: _, note: _note, ...baseStory } = story;
-  const offeredCommand = story.step?.action.kind === "give" ? story.step.action.commands[0] : undefined;
+  const offeredCommand = story.button?.action.kind === "sendCommands" ? story.button.action.commands[0] : undefined;
   if (offeredCommand?.kind !== "restart" && offeredCommand?.kind !== "replaceReplica") return story;
   const region = downRegions.find(({ replicas }) => replicas.includes(offeredCommand.replicaId));
-  const [first, ...otherCommands] = region === undefined ? [] : listRestoreCommands(facts, region);
+  const [first, ...otherCommands] = region === undefined ? [] : listRestoreCommands(state, region);
   if (region === undefined || first === undefined) return story;
   const name = `Restore ${formatRegions([region])}`;
   return {
     ...baseStory,
     question: "What happens when the region returns?",
-    step: { label: name, action: { kind: "give", commands: [first, ...otherCommands], name } },
+    button: { label: name, action: { kind: "sendCommands", commands: [first, ...otherCommands], name } },
   };
 }
 
-function narrateOutage(story: Story, { health, facts }: StoryContext, downRegions: readonly Region[]): Story {
-  const { liveReplicas, deadReplicas, total, rules, leaders } = health;
+function narrateOutage(story: Story, { health, state }: StoryContext, downRegions: readonly Region[]): Story {
+  const { liveReplicas, deadReplicas, voterCount, rules, leaders } = health;
   const clause = `${formatRegions(downRegions)} ${isOrAre(downRegions)} down`;
   const lostReplicas = deadReplicas.filter(({ replicaId }) =>
     downRegions.some(({ replicas }) => replicas.includes(replicaId)),
   );
-  const isOnlyLoss = lostReplicas.length === deadReplicas.length;
+  const areAllDeadInRegions = lostReplicas.length === deadReplicas.length;
   // A controller's stories name the more precise cause, such as the in-sync set.
-  const isCause =
-    isOnlyLoss && !facts.controller && !canSustainWrites(rules, listReplicaIds(liveReplicas), leaders[0]?.replicaId);
-  if (isCause && story.explainedFailures === "writeOutage")
+  const stopsWrites =
+    areAllDeadInRegions &&
+    !state.controller &&
+    !canSustainWrites(rules, listReplicaIds(liveReplicas), leaders[0]?.replicaId);
+  if (stopsWrites && story.explainedFailures === "writeOutage")
     return {
       ...story,
-      sentence: `Writes have stopped: ${clause}.`,
+      headline: `Writes have stopped: ${clause}.`,
       reason: prefixReason(
         story,
-        `${downRegions.length === 1 ? "It holds" : "They hold"} ${spellNumber(lostReplicas.length)} of the ${spellNumber(total)} replicas`,
+        `${downRegions.length === 1 ? "It holds" : "They hold"} ${spellNumber(lostReplicas.length)} of the ${spellNumber(voterCount)} replicas`,
       ),
     };
-  const survivors = isOnlyLoss ? [`${formatReplicaNames(liveReplicas)} remains?`] : [];
-  return withClause(story, clause, [`${formatReplicaNames(lostReplicas)} ${isOrAre(lostReplicas)} down`, ...survivors]);
+  const survivorPatterns = areAllDeadInRegions ? [`${formatReplicaNames(liveReplicas)} remains?`] : [];
+  return withClause(story, clause, [
+    `${formatReplicaNames(lostReplicas)} ${isOrAre(lostReplicas)} down`,
+    ...survivorPatterns,
+  ]);
 }
 
 function narrateIsolation(story: Story, facts: StoryState, regions: readonly Region[]): Story {
@@ -80,7 +85,7 @@ function narrateIsolation(story: Story, facts: StoryState, regions: readonly Reg
     return `${formatReplicaNames(inside)} ${isOrAre(inside)} isolated`;
   };
   const region =
-    isolatedRegions.find((candidate) => story.sentence.includes(phraseOf(candidate))) ??
+    isolatedRegions.find((candidate) => story.headline.includes(phraseOf(candidate))) ??
     isolatedRegions.toSorted((a, b) => a.replicas.length - b.replicas.length)[0];
   if (region === undefined) return story;
   // Isolating one of two regions isolates both, so the story names both.
@@ -92,11 +97,11 @@ function narrateIsolation(story: Story, facts: StoryState, regions: readonly Reg
 }
 
 export function withRegionLoss(story: Story, facts: StoryState): Story {
-  const { config, sharded, failure, replicas } = facts;
-  if (!config?.cluster.regions.length || sharded || failure || !replicas.some(({ alive }) => alive)) return story;
+  const { config, sharded, runError, replicas } = facts;
+  if (!config?.cluster.regions.length || sharded || runError || !replicas.some(({ alive }) => alive)) return story;
   const context = createStoryContext(facts, config);
   const regions = config.cluster.regions.filter(
-    (region) => splitByRegion(context.health.facts, region).inside.length > 0,
+    (region) => splitByRegion(context.health.inputs, region).inside.length > 0,
   );
   const downRegions = regions.filter((region) => splitByRegion(facts, region).inside.every(({ alive }) => !alive));
   return downRegions.length === 0

@@ -3,9 +3,9 @@ import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, findReachableReplicas, hasElectionQuorum } from "../clusterHealth.ts";
 
 /** True if no message passes between `group` and the other live voters, in either direction. */
-function isIsolated({ liveReplicas, facts }: ClusterHealth, group: readonly ReplicaSummary[]): boolean {
+function isIsolated({ liveReplicas, inputs }: ClusterHealth, group: readonly ReplicaSummary[]): boolean {
   const isBlocked = (source: ReplicaSummary, target: ReplicaSummary): boolean =>
-    facts.disconnectedLinks.some(({ from, to }) => from === source.replicaId && to === target.replicaId);
+    inputs.disconnectedLinks.some(({ from, to }) => from === source.replicaId && to === target.replicaId);
   return liveReplicas.every(
     (outsider) =>
       group.includes(outsider) || group.every((member) => isBlocked(member, outsider) && isBlocked(outsider, member)),

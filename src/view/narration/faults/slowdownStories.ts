@@ -31,15 +31,15 @@ type Link = readonly [Address, Address];
 const SLOW_LINK_FACTOR = 1.05;
 
 /** Considers links within a region, and links between a client and its own replica. */
-function findSlowLinks({ run: { network, cluster }, facts, health }: StoryContext): readonly Link[] {
+function findSlowLinks({ run: { network, cluster }, state, health }: StoryContext): readonly Link[] {
   const regionOf = (id: Address) =>
     cluster.regions.findIndex(({ replicas }) => replicas.some((replica) => replica === id));
-  const ids = health.facts.replicas.map(({ replicaId }) => replicaId);
+  const ids = health.inputs.replicas.map(({ replicaId }) => replicaId);
   const pairs = ids.flatMap((id, index) => ids.slice(index + 1).map((otherId) => [id, otherId] as const));
   const links = [
     ...pairs.filter(([id, otherId]) => regionOf(id) === regionOf(otherId)),
     ...(hasController(cluster) && cluster.regions.length === 0 ? ids.map((id) => [id, CONTROLLER] as const) : []),
-    ...facts.clients.map(({ homeReplica, clientId }) => [homeReplica, clientId] as const),
+    ...state.clients.map(({ homeReplica, clientId }) => [homeReplica, clientId] as const),
   ];
   const networkWithoutOverrides = { ...network, overrides: [] };
   return links.filter(
@@ -47,14 +47,14 @@ function findSlowLinks({ run: { network, cluster }, facts, health }: StoryContex
   );
 }
 
-function narrateSlowLinks({ facts }: StoryContext, links: readonly Link[]): Story {
+function narrateSlowLinks({ state }: StoryContext, links: readonly Link[]): Story {
   const [[from, to] = []] = links;
-  const client = facts.clients.find(({ clientId }) => clientId === to);
-  const sentence =
+  const client = state.clients.find(({ clientId }) => clientId === to);
+  const headline =
     links.length > 1 || from === undefined || to === undefined
       ? `${capitalize(spellNumber(links.length))} links are slow.`
       : `The link between ${nameOf(from)} and ${to === CONTROLLER ? "the " : ""}${client === undefined ? nameOf(to) : "its client"} is slow.`;
-  return { sentence, reason: "Messages take longer on a slow link." };
+  return { headline, reason: "Messages take longer on a slow link." };
 }
 
 export function canWriteWithout(
@@ -62,11 +62,11 @@ export function canWriteWithout(
   leader: ReplicaSummary | undefined,
   isExcluded: (replica: ReplicaSummary) => boolean,
 ): boolean {
-  const { facts, config } = health;
-  const replicas = facts.replicas.map((replica) =>
+  const { inputs, config } = health;
+  const replicas = inputs.replicas.map((replica) =>
     isExcluded(replica) ? { ...replica, conditions: { ...replica.conditions, paused: true } } : replica,
   );
-  const healthWithoutSlowdown = assessClusterHealth({ ...facts, replicas }, config);
+  const healthWithoutSlowdown = assessClusterHealth({ ...inputs, replicas }, config);
   if (leader === undefined) return canAllCoordinateWrites(healthWithoutSlowdown);
   const quorum = currentRulesOf(health, leader).writeQuorum(leader.replicaId, findStoringReplicas(health, leader));
   return meetsQuorum(quorum, findStoringReplicas(healthWithoutSlowdown, leader));
@@ -85,8 +85,8 @@ function nameSubject(replicas: readonly ReplicaSummary[]): string {
   return `${names} ${isOrAre(replicas)}`;
 }
 
-function describeWritesWithout({ facts }: StoryContext, slow: readonly ReplicaSummary[]): string {
-  return describeStalledClients(facts) ?? `Writes continue without ${slow.length === 1 ? "it" : "them"}.`;
+function describeWritesWithout({ state }: StoryContext, slow: readonly ReplicaSummary[]): string {
+  return describeStalledClients(state) ?? `Writes continue without ${slow.length === 1 ? "it" : "them"}.`;
 }
 
 function explainWritesWithout({ config }: StoryContext, leader?: ReplicaSummary): string {
@@ -114,48 +114,48 @@ function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: Re
   return {
     subjectId: first.replicaId,
     backlogText,
-    sentence: pickFittingHeadline(`${backlogText} ${describeWritesWithout(context, backloggedReplicas)}`, backlogText),
+    headline: pickFittingHeadline(`${backlogText} ${describeWritesWithout(context, backloggedReplicas)}`, backlogText),
     reason: `${cause}${explainWritesWithout(context, leader)}`,
     ...(write !== undefined && {
       secondaryButton: restore,
       question: `What does a search on ${replicaName} return?`,
-      step: createSearchButton(`Search on ${replicaName}`, first.replicaId, write),
+      button: createSearchButton(`Search on ${replicaName}`, first.replicaId, write),
     }),
   };
 }
 
 /** Undefined if no client sends its requests to a slow replica. */
-function describeWaitingClients({ health, facts }: StoryContext, slow: readonly ReplicaSummary[]): string | undefined {
+function describeWaitingClients({ health, state }: StoryContext, slow: readonly ReplicaSummary[]): string | undefined {
   if (rotatesAllRequests(health.config))
     return "Clients rotate over the replicas, so they may wait longer for some answers.";
-  const waitingClients = facts.clients.filter(({ homeReplica }) =>
+  const waitingClients = state.clients.filter(({ homeReplica }) =>
     slow.some(({ replicaId }) => replicaId === homeReplica),
   );
   if (waitingClients.length === 0) return undefined;
-  return `${formatClientsByReplica(waitingClients, facts.clients)} may wait longer for an answer.`;
+  return `${formatClientsByReplica(waitingClients, state.clients)} may wait longer for an answer.`;
 }
 
 function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummary[], leader?: ReplicaSummary): Story {
-  const { health, facts, run } = context;
+  const { health, state, run } = context;
   const subject = `${nameSubject(slow)} slow`;
   if (leader !== undefined && slow.includes(leader)) {
     return {
-      sentence: `${nameOf(leader.replicaId)} is slow, and so are writes.`,
+      headline: `${nameOf(leader.replicaId)} is slow, and so are writes.`,
       reason: "It is the leader, so every write goes through it.",
     };
   }
   if (!canWriteWithout(health, leader, isSlow)) {
-    return { sentence: `${subject}, and so are writes.`, reason: "Writes must wait for a slow replica to respond." };
+    return { headline: `${subject}, and so are writes.`, reason: "Writes must wait for a slow replica to respond." };
   }
   const keepsUp =
-    describeStalledClients(facts) === undefined &&
+    describeStalledClients(state) === undefined &&
     // The estimate leaves out the clients' searches.
     slow.every(
       ({ conditions, inboxDepth }) =>
         inboxDepth <= MAX_ROUTINE_INBOX && estimateSlowLoad(run, conditions.slowFactor) < COMFORTABLE_LOAD,
     );
   return {
-    sentence: keepsUp
+    headline: keepsUp
       ? `${subject}, but fast enough to keep up.`
       : `${subject}. ${describeWritesWithout(context, slow)}`,
     reason: describeWaitingClients(context, slow) ?? explainWritesWithout(context, leader),
@@ -177,16 +177,16 @@ export function offerNormalSpeed(context: StoryContext): StoryButton | undefined
 
 /** Returns undefined if nothing is slow, or was until recently. Omit `leader` in a leaderless cluster. */
 export function narrateSlowdown(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
-  const step = offerNormalSpeed(context);
-  if (step === undefined) return narrateRestoredSpeed(context);
+  const button = offerNormalSpeed(context);
+  if (button === undefined) return narrateRestoredSpeed(context);
   const slow = context.health.liveReplicas.filter(isSlow);
   const links = findSlowLinks(context);
   const baseStory =
-    narrateBacklog(context, step, leader) ??
+    narrateBacklog(context, button, leader) ??
     (links.length === 0
       ? narrateSlowReplicas(context, slow, leader)
       : slow.length === 0
         ? narrateSlowLinks(context, links)
-        : { sentence: "Some replicas and links are slow.", reason: "Messages take longer on a slow link." });
-  return { question: "What if nothing were slow?", step, ...baseStory };
+        : { headline: "Some replicas and links are slow.", reason: "Messages take longer on a slow link." });
+  return { question: "What if nothing were slow?", button, ...baseStory };
 }

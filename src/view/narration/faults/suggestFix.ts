@@ -40,13 +40,13 @@ function reconnect(facts: ClusterHealthInputs, change: HypotheticalChange): Clus
   };
 }
 
-function listRemedies({ facts, deadReplicas, liveReplicas }: ClusterHealth): readonly Remedy[] {
+function listRemedies({ inputs, deadReplicas, liveReplicas }: ClusterHealth): readonly Remedy[] {
   const createRemedy = (step: StoryButton, replica: ReplicaSummary, change: Partial<ReplicaSummary>): Remedy => ({
     step,
     stateAfter: reconnect(
       {
-        ...facts,
-        replicas: facts.replicas.map((candidate) => (candidate === replica ? { ...candidate, ...change } : candidate)),
+        ...inputs,
+        replicas: inputs.replicas.map((candidate) => (candidate === replica ? { ...candidate, ...change } : candidate)),
       },
       { restartedAddress: replica.replicaId },
     ),
@@ -66,12 +66,12 @@ function listRemedies({ facts, deadReplicas, liveReplicas }: ClusterHealth): rea
     }),
   );
   const healRemedies =
-    facts.disconnectedLinks.length === 0
+    inputs.disconnectedLinks.length === 0
       ? []
-      : [{ step: createHealButton(), stateAfter: reconnect({ ...facts, disconnectedLinks: [] }, { groups: [] }) }];
-  const repairs = facts.controller === undefined ? [] : listControllerRepairs(facts.controller);
+      : [{ step: createHealButton(), stateAfter: reconnect({ ...inputs, disconnectedLinks: [] }, { groups: [] }) }];
+  const repairs = inputs.controller === undefined ? [] : listControllerRepairs(inputs.controller);
   return [
-    ...repairs.map(({ step, ...change }) => ({ step, stateAfter: reconnect(facts, change) })),
+    ...repairs.map(({ step, ...change }) => ({ step, stateAfter: reconnect(inputs, change) })),
     ...healRemedies,
     ...restarts,
     ...remediesForFault("paused", createResumeButton),
@@ -89,5 +89,5 @@ export function suggestFix(
   const remedies = listRemedies(health);
   const bestRemedy =
     remedies.find(({ stateAfter }) => isFixed(assessClusterHealth(stateAfter, health.config))) ?? remedies[0];
-  return bestRemedy && { question: "How can writes resume?", step: bestRemedy.step };
+  return bestRemedy && { question: "How can writes resume?", button: bestRemedy.step };
 }

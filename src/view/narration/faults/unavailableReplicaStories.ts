@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../../base/formatText.ts";
 import { nameOf } from "../../../base/ids.ts";
-import { MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config/config.ts";
+import { MAX_UI_REPLICAS } from "../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
 import { meetsQuorum } from "../../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
@@ -79,16 +79,16 @@ function describeUnavailable(health: ClusterHealth, unavailable: UnavailableRepl
 }
 
 /** Explains why writes still succeed, or which clients have to wait. */
-function explainWriteAvailability({ health, facts }: StoryContext, leader: ReplicaSummary): string {
+function explainWriteAvailability({ health, state }: StoryContext, leader: ReplicaSummary): string {
   const leaderName = nameOf(leader.replicaId);
-  const disconnectedClients = facts.clients.filter(
-    ({ clientId }) => !isConnected(facts.disconnectedLinks, clientId, leader.replicaId),
+  const disconnectedClients = state.clients.filter(
+    ({ clientId }) => !isConnected(state.disconnectedLinks, clientId, leader.replicaId),
   );
   if (disconnectedClients.length > 0) {
-    return `${formatClientsByReplica(disconnectedClients, facts.clients)} cannot reach ${leaderName} and must wait.`;
+    return `${formatClientsByReplica(disconnectedClients, state.clients)} cannot reach ${leaderName} and must wait.`;
   }
-  const strandedClients = facts.clients.filter(({ strandedAt }) => strandedAt !== undefined);
-  if (strandedClients.length > 0) return describeWaitingClients(strandedClients, facts.clients);
+  const strandedClients = state.clients.filter(({ strandedOn }) => strandedOn !== undefined);
+  if (strandedClients.length > 0) return describeWaitingClients(strandedClients, state.clients);
   const requiredAcks = countRequiredAcks(health, leader);
   return requiredAcks === 1
     ? `${leaderName} acknowledges writes without waiting for a follower.`
@@ -106,17 +106,17 @@ export function suggestForUnavailable(
     ? {
         subjectId,
         question: `What is ${nameOf(subjectId)} missing by now?`,
-        step: createAcceptWritesButton(subjectId),
+        button: createAcceptWritesButton(subjectId),
       }
     : suggestRecovery(context, first, isolated.includes(first));
 }
 
 /** The story for a clean failover: the previous leader crashed, no replica has failed since, and nothing was lost. */
 function narrateFailover(
-  { health: { deadReplicas, majority }, facts, losses, history, config }: StoryContext,
+  { health: { deadReplicas, majority }, state, losses, history, config }: StoryContext,
   leader: ReplicaSummary,
 ): Story | undefined {
-  const formerLeadership = facts.lanes.leaderships.findLast(({ term }) => term < leader.term);
+  const formerLeadership = state.lanes.leaderships.findLast(({ term }) => term < leader.term);
   const formerLeader = deadReplicas.find(
     (replica) =>
       replica.role === "leader" &&
@@ -135,26 +135,26 @@ function narrateFailover(
   const { requiredAcks = majority } = formerLeadership;
   const [areOrWere, haveOrHad] = requiredAcks === replicasToAcknowledge(config) ? ["are", "have"] : ["were", "had"];
   return {
-    sentence: `${nameOf(leader.replicaId)} is the new leader. Nothing was lost.`,
+    headline: `${nameOf(leader.replicaId)} is the new leader. Nothing was lost.`,
     explainedFailures: "strayRequests",
     showsLogTerms: true,
     ...(electionWin === undefined
       ? {}
       : { secondaryButton: createExplainButton(`Why ${nameOf(leader.replicaId)}?`, electionWin) }),
     reason:
-      requiredAcks >= majority || (facts.membership !== undefined && requiredAcks > 1)
+      requiredAcks >= majority || (state.membership !== undefined && requiredAcks > 1)
         ? `Writes ${areOrWere} acknowledged (confirmed to the client) only once ${formatReplicaCount(requiredAcks)} ${haveOrHad} them.`
         : `That was luck: ${nameOf(formerLeader.replicaId)} acknowledged writes before ${requiredAcks === 1 ? "any follower" : "a majority"} had them.`,
   };
 }
 
 /** True if the UI can show one more replica and a majority is available to approve it. */
-function canReplace({ facts, health }: StoryContext): boolean {
-  const { liveReplicas, rules, total } = health;
+function canReplace({ state, health }: StoryContext): boolean {
+  const { liveReplicas, rules, voterCount } = health;
   return (
     meetsQuorum(rules.membershipQuorum(), listReplicaIds(liveReplicas)) &&
-    total < MAX_INTERFACE_REPLICAS &&
-    (facts.membership?.requests.length ?? 0) === 0
+    voterCount < MAX_UI_REPLICAS &&
+    (state.membership?.requests.length ?? 0) === 0
   );
 }
 
@@ -169,12 +169,12 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
     0,
   );
   const countHeadline = capitalize(
-    `${spellNumber(unavailableCount)} of ${formatReplicaCount(health.total)} are unavailable`,
+    `${spellNumber(unavailableCount)} of ${formatReplicaCount(health.voterCount)} are unavailable`,
   );
   if (!canAcknowledgeWrites(health, leader)) {
     return {
       explainedFailures: "writeOutage",
-      sentence: pickFittingHeadline(
+      headline: pickFittingHeadline(
         `Writes have stopped: ${unavailableText}.`,
         "Writes have stopped: too few replicas are available.",
       ),
@@ -188,12 +188,12 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   const staleAnswerStory = first === undefined ? undefined : narrateStaleAnswer(context, first);
   if (staleAnswerStory !== undefined) return staleAnswerStory;
   const failoverStory = narrateFailover(context, leader);
-  const isLeaderReachable = context.facts.clients.length === 0 || isReachableByClient(health, leader);
+  const isLeaderReachable = context.state.clients.length === 0 || isReachableByClient(health, leader);
   const effect = describeWrites(context, leader);
   const headline = pickFittingHeadline(`${unavailableText}. ${effect}`, `${countHeadline}. ${effect}`, effect);
   const baseStory: Story = failoverStory ?? {
     explainedFailures: isLeaderReachable ? "someFailures" : "writeOutage",
-    sentence: headline,
+    headline,
     reason: explainWriteAvailability(context, leader),
   };
   const [deadReplica] = unavailable.dead;
@@ -201,7 +201,7 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   const isGuided =
     failoverStory !== undefined &&
     !hasExecuted(context.history, ({ kind }) => kind === "restart") &&
-    !context.facts.membership;
+    !context.state.membership;
   if (deadReplica === undefined || unavailableCount > unavailable.dead.length || !canReplace(context))
     return { ...baseStory, ...suggestForUnavailable(context, unavailable) };
   const { replicaId: subjectId } = deadReplica;
@@ -219,11 +219,11 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   return {
     ...baseStory,
     ...(isLast && effect === WRITES_CONTINUE && failoverStory === undefined
-      ? { sentence: pickFittingHeadline(lastFailureWarning, headline) }
+      ? { headline: pickFittingHeadline(lastFailureWarning, headline) }
       : {}),
     secondaryButton: createRestartButton(subjectId),
     subjectId,
     question: `What if ${nameOf(subjectId)} never comes back?`,
-    step: createReplaceButton(subjectId),
+    button: createReplaceButton(subjectId),
   };
 }

@@ -8,7 +8,7 @@ import type {
   ItemWrite,
 } from "../../../model/protocol/following/followedItem.ts";
 import { tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, countRequiredAcks, findCurrentLeaderlessRules } from "../clusterHealth.ts";
@@ -31,7 +31,7 @@ export function createCaption(sentence: string, ...reasons: readonly (string | f
     (text, nextReason) => (text.length + nextReason.length < MAX_REASON_CHARS ? `${text} ${nextReason}` : text),
     first,
   );
-  return { sentence: capitalizeArticle(sentence), reason };
+  return { headline: capitalizeArticle(sentence), reason };
 }
 
 /** A sentence may begin with "the delete", whereas "r1" and "v2" keep their case. */
@@ -77,7 +77,7 @@ export function describeQuorum(context: CaptionContext, id: Address): string | u
     replica.role === "leader"
       ? countRequiredAcks(health, replica)
       : tallyQuorum(findCurrentLeaderlessRules(health).writeQuorum(replica.replicaId, []), []).needed;
-  return `${shownName(id)} needs ${requiredCount} of ${health.total} copies to acknowledge a write.`;
+  return `${displayName(id)} needs ${requiredCount} of ${health.voterCount} copies to acknowledge a write.`;
 }
 
 export function describeHolders({ copies }: FollowedItem, { holders }: ItemWrite): string {
@@ -97,11 +97,11 @@ export function describeReadSource({ isCoordinated }: ItemRead, replica: string)
 /** For a read that has ended. */
 export function narrateRead(operation: ItemRead): Story {
   const { clientId, replicaId, outcome, versions, missed, repaired = [] } = operation;
-  const client = shownName(clientId);
+  const client = displayName(clientId);
   if (outcome === "skipped") return narrateSkippedOperation(client, "read");
   if (outcome !== "answered" || replicaId === undefined)
     return createCaption(`${client} got no answer to its read.`, "It has stopped waiting.");
-  const readText = `${client} read ${formatAnswer(versions)} ${describeReadSource(operation, shownName(replicaId))}`;
+  const readText = `${client} read ${formatAnswer(versions)} ${describeReadSource(operation, displayName(replicaId))}`;
   const repair = repaired.length > 0 && `Read repair has updated ${nameReplicas(repaired)}.`;
   if (missed !== undefined)
     return createCaption(

@@ -1,6 +1,6 @@
 /** Says what a client did in one step of the followed item. */
 import type { ClientStep, ItemMessage, MessageRole } from "../../../model/protocol/following/followedItem.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import type { Story } from "../storyTypes.ts";
 import {
   type CaptionContext,
@@ -25,7 +25,7 @@ const REFUSALS: Partial<Record<MessageRole, string>> = {
 
 export function describeRefusal(message: ItemMessage | undefined): string | undefined {
   const refusal = message && REFUSALS[message.role];
-  return refusal && `${shownName(message.from)} ${refusal}.`;
+  return refusal && `${displayName(message.from)} ${refusal}.`;
 }
 
 const OBSTACLES: Readonly<Record<NonNullable<ItemMessage["obstacle"]>, (names: string, isPlural: boolean) => string>> =
@@ -46,13 +46,13 @@ export function describeObstacles(sentMessages: readonly ItemMessage[]): readonl
 }
 
 function narrateRequest(context: CaptionContext, { operation, received, sent }: ClientStep): Story {
-  const client = shownName(operation.clientId);
+  const client = displayName(operation.clientId);
   const noun = operation.kind === "read" ? "a read" : nameVersion(operation.version);
   const [request] = sent;
   const refusal = describeRefusal(received);
   if (request === undefined)
     return createCaption(`${client} waits for a replica that takes ${noun}.`, refusal, "The client keeps trying.");
-  const target = shownName(request.to);
+  const target = displayName(request.to);
   const role = findReplica(context, request.to)?.role;
   const route =
     role === "peer"
@@ -67,7 +67,7 @@ export function narrateClientStep(context: CaptionContext, step: ClientStep): St
   const { operation, received } = step;
   if (operation.outcome === "pending") return narrateRequest(context, step);
   if (operation.kind === "read") return narrateRead(operation);
-  const [client, value] = [shownName(operation.clientId), nameVersion(operation.version)];
+  const [client, value] = [displayName(operation.clientId), nameVersion(operation.version)];
   const write = findWrite(context.item, operation.version);
   const holdersText =
     write?.replacedBy === undefined

@@ -1,6 +1,6 @@
 /** Says what a replica holds of the followed item, on the stage and in its accessible name. */
 import type { ItemVersion, ReplicaCopy } from "../../../model/protocol/following/followedItem.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatVersion, nameVersion } from "./versionText.ts";
 
 /** The words under a replica's applied versions, and under its newest unapplied one. */
@@ -18,7 +18,7 @@ export function listCopyNotes({ applied, logged, hints, isStale, isStopped }: Re
     isStale && "stale",
     applied.length > 1 && `${applied.length} siblings`,
     isStopped && applied.length > 0 && "on its disk",
-    hint !== undefined && (hints.length === 1 ? `hint for ${shownName(hint.to)}` : `${hints.length} hints`),
+    hint !== undefined && (hints.length === 1 ? `hint for ${displayName(hint.to)}` : `${hints.length} hints`),
   ];
   return {
     applied: notes.filter((note) => note !== false),
@@ -43,7 +43,7 @@ export function describeCopy({ applied, logged, hints, isStale, isStopped }: Rep
     describeApplied(applied) + (isStopped && applied.length > 0 ? " on its disk" : ""),
     isStale && "stale",
     logged.length > 0 && `${joinVersions(logged)} in its log`,
-    ...hints.map(({ to, version }) => `keeps ${nameVersion(version)} as a hint for ${shownName(to)}`),
+    ...hints.map(({ to, version }) => `keeps ${nameVersion(version)} as a hint for ${displayName(to)}`),
   ];
   return parts.filter((part) => part !== false).join(", ");
 }

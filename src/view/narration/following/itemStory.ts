@@ -1,7 +1,7 @@
 /** Chooses the headline while an item is followed, and the action that would move a stuck write on. */
 import type { Address } from "../../../base/ids.ts";
 import type { FollowedItem, ItemMessage } from "../../../model/protocol/following/followedItem.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
 import { selectShownItem } from "../../store/following/followedItem.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -30,7 +30,7 @@ function narrateOrphanedCopies(item: FollowedItem): Story | undefined {
   return (
     first &&
     createCaption(
-      `${shownName(first.from)} is down, but ${nameNewest(first.versions)} is still in flight.`,
+      `${displayName(first.from)} is down, but ${nameNewest(first.versions)} is still in flight.`,
       `A crash does not recall messages that have left. The write can still reach ${nameReceivers(orphans)}.`,
     )
   );
@@ -43,9 +43,9 @@ export function hasNoNextStep({ followedItem }: ViewState): boolean {
 
 /** Undefined if the cluster's own story should be shown. */
 export function selectItemStory(state: ViewState): Story | undefined {
-  const { config, failure, replicas, isPlaying } = state;
+  const { config, runError, replicas, isPlaying } = state;
   const item = selectShownItem(state);
-  if (item === undefined || config === undefined || failure !== undefined) return undefined;
+  if (item === undefined || config === undefined || runError !== undefined) return undefined;
   const context: CaptionContext = { item, replicas, health: assessClusterHealth(state, config.cluster) };
   const step = item.isAtStep && !isPlaying && !hasNoNextStep(state) ? item.step : undefined;
   if (step?.kind === "replica") return narrateReplicaStep(context, step);
@@ -57,8 +57,8 @@ export function selectItemStory(state: ViewState): Story | undefined {
   const { fact } = step.event;
   // One press may drop several messages, and the stage shows which.
   if (fact.kind === "commandDone" && fact.command.kind === "message") return status;
-  const sentence = pickFittingHeadline(`${describeEvent(step.event, getEventContext(state))}.`, status.sentence);
-  return sentence === status.sentence ? status : createCaption(sentence, status.sentence, status.reason);
+  const sentence = pickFittingHeadline(`${describeEvent(step.event, getEventContext(state))}.`, status.headline);
+  return sentence === status.headline ? status : createCaption(sentence, status.headline, status.reason);
 }
 
 /** The button's commands leave the run paused, so that their effect can be stepped through. */
@@ -71,24 +71,24 @@ export function selectItemSuggestion(state: ViewState): StorySuggestion | undefi
   if (drop !== undefined)
     return state.isPlaying
       ? undefined
-      : { question: "What if they are lost?", step: createCommandButton("Drop the copies", drop, ...drops) };
+      : { question: "What if they are lost?", button: createCommandButton("Drop the copies", drop, ...drops) };
   const write = listWrites(item).findLast(({ isBackground }) => !isBackground);
   const { step: last, isAtStep } = item;
   const isAcknowledging =
     isAtStep && last?.kind === "replica" && last.isLeader && last.sent.some(({ role }) => role === "acknowledged");
   if (isAcknowledging && write?.holders.length === 1 && item.copies.length > 1)
-    return { question: "What if it crashes now?", step: createKillButton(last.replicaId) };
+    return { question: "What if it crashes now?", button: createKillButton(last.replicaId) };
   if (write === undefined || write.fate === "waiting") return undefined;
   const hasDisconnectedLinks = state.disconnectedLinks.length > 0;
   if (hasDisconnectedLinks && item.conflict.length > 0)
-    return { question: "Which one survives?", step: createHealButton() };
+    return { question: "Which one survives?", button: createHealButton() };
   const isAtRisk = write.fate === "atRisk";
   if (!isAtRisk && !(hasNoNextStep(state) && (write.fate === "spreading" || write.fate === "unknown")))
     return undefined;
   const stoppedReplicas = state.replicas.filter((replica) => !isResponsive(replica));
   const absentReplica =
     stoppedReplicas.find(({ replicaId }) => write.holders.includes(replicaId)) ?? stoppedReplicas[0];
-  const step =
+  const button =
     absentReplica === undefined ? hasDisconnectedLinks && createHealButton() : createRecoverButton(absentReplica);
-  return step ? { question: "What becomes of it?", step } : undefined;
+  return button ? { question: "What becomes of it?", button } : undefined;
 }

@@ -1,7 +1,7 @@
 /** Describes a write or read of the followed item, and how it ended. */
 
 import type { FollowedOperation, ItemRead, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { describeReadSource } from "./captionPhrases.ts";
 import { formatAnswer, formatVersion, nameVersion } from "./versionText.ts";
 
@@ -14,7 +14,7 @@ const MAX_NAMED_HOLDERS = 3;
 
 /** "c1 writes €149". The past tense is for an operation whose success the client has seen. */
 export function describeOperation(operation: FollowedOperation): string {
-  const client = shownName(operation.clientId);
+  const client = displayName(operation.clientId);
   if (operation.kind === "read")
     return operation.outcome === "answered" ? `${client} read ${formatAnswer(operation.versions)}` : `${client} reads`;
   const isDone = operation.outcome === "acknowledged";
@@ -25,7 +25,7 @@ export function describeOperation(operation: FollowedOperation): string {
 function describeReadEnding(read: ItemRead): OperationEnding {
   const { outcome, replicaId, missed } = read;
   if (outcome === "unanswered") return { text: "no answer", tone: "warning" };
-  const replica = replicaId === undefined ? "a replica" : shownName(replicaId);
+  const replica = replicaId === undefined ? "a replica" : displayName(replicaId);
   if (outcome === "pending") return { text: `waiting for ${replica}`, tone: "quiet" };
   const source = describeReadSource(read, replica);
   if (missed === undefined) return { text: source, tone: "quiet" };
@@ -40,7 +40,7 @@ function describeWriteEnding(write: ItemWrite, replicaCount: number): OperationE
       return { text: `waiting, ${count}`, tone: "quiet" };
     case "spreading": {
       const isNamed = holders.length > 0 && holders.length <= MAX_NAMED_HOLDERS;
-      return { text: isNamed ? `✓ on ${holders.map(shownName).join(", ")}` : `✓ ${count}`, tone: "quiet" };
+      return { text: isNamed ? `✓ on ${holders.map(displayName).join(", ")}` : `✓ ${count}`, tone: "quiet" };
     }
     case "everywhere":
       return {

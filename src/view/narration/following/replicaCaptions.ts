@@ -2,7 +2,7 @@
 import { isClient } from "../../../base/ids.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ItemMessage, MessageRole, ReplicaStep } from "../../../model/protocol/following/followedItem.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { describeHintRounds } from "../leaderless/leaderlessSettingsText.ts";
 import type { Story } from "../storyTypes.ts";
 import {
@@ -80,9 +80,9 @@ const narrateAcknowledgement: Narrator = (scene) => {
   return createCaption(
     !isLeaderless && includesVersion(applied, reply.versions[0])
       ? `${name} commits ${value} and acknowledges it.`
-      : `${name} acknowledges ${value} to ${shownName(reply.to)}.`,
+      : `${name} acknowledges ${value} to ${displayName(reply.to)}.`,
     received?.role === "stored"
-      ? `With ${shownName(received.from)}'s reply, the write has enough copies.`
+      ? `With ${displayName(received.from)}'s reply, the write has enough copies.`
       : describeQuorum(scene.context, scene.replicaId)?.replace(" needs", " now needs"),
     received?.role !== "stored" && "The write has enough copies.",
     ...describeObstacles([reply]),
@@ -139,7 +139,7 @@ const narrateLogChange: Narrator = (scene) => {
     const isAwaited = findWrite(context.item, stored[0])?.outcome === "pending";
     const isApplied = includesVersion(applied, stored[0]);
     return createCaption(
-      `${name} has stored ${nameNewest(stored)}${reply ? `, and tells ${shownName(reply.to)}` : ""}.`,
+      `${name} has stored ${nameNewest(stored)}${reply ? `, and tells ${displayName(reply.to)}` : ""}.`,
       isApplied
         ? "The leader had already committed it, so it is applied at once."
         : "It is only in the log, so reads do not see it.",
@@ -167,7 +167,7 @@ const narrateHints: Narrator = ({ context, name, before, after, received }) => {
   return createCaption(
     `${name} deletes a hint.`,
     received?.role === "stored"
-      ? `${shownName(received.from)} has confirmed that it arrived.`
+      ? `${displayName(received.from)} has confirmed that it arrived.`
       : "A hint is kept only until it is confirmed, expires or has to make room.",
   );
 };
@@ -178,7 +178,7 @@ const narrateRepair: Narrator = ({ context, name, sent, received, listSent }) =>
   if (first === undefined || repair === undefined) return undefined;
   return createCaption(
     `${repair.name} takes ${nameNewest(first.versions)} from ${name} to ${nameReceivers(listSent(first.role))}.`,
-    received?.role === "answer" && `${shownName(received.from)} answered with ${formatAnswer(received.versions)}.`,
+    received?.role === "answer" && `${displayName(received.from)} answered with ${formatAnswer(received.versions)}.`,
     ...describeObstacles(listSent(first.role)),
     first.role === "hint" && !leaderlessConfigOf(context.health.config).hintedHandoff
       ? "Hinted handoff is off, but earlier hints are still delivered."
@@ -190,9 +190,9 @@ const narrateReading: Narrator = ({ name, received, after, listSent }) => {
   const [[answer], questions] = [listSent("answer"), listSent("read")];
   if (answer !== undefined)
     return createCaption(
-      `${name} answers ${shownName(answer.to)} with ${formatAnswer(answer.versions)}.`,
+      `${name} answers ${displayName(answer.to)} with ${formatAnswer(answer.versions)}.`,
       received?.role === "answer" && isClient(answer.to)
-        ? `With ${shownName(received.from)}'s reply, enough replicas have answered.`
+        ? `With ${displayName(received.from)}'s reply, enough replicas have answered.`
         : formatAnswer(answer.versions) === formatAnswer(after.applied)
           ? "That is what its own store holds."
           : "That is what the read found.",
@@ -278,7 +278,7 @@ function narrateArrival(scene: Scene): Story {
       "Its disk has changed without a new write.",
     );
   const { role, versions } = received;
-  const [from, value] = [shownName(received.from), nameNewest(versions)];
+  const [from, value] = [displayName(received.from), nameNewest(versions)];
   if (isQueued && sent.length === 0)
     return createCaption(
       `A message from ${from} reaches ${name}.`,
@@ -330,7 +330,7 @@ export function narrateReplicaStep(context: CaptionContext, step: ReplicaStep): 
   const scene: Scene = {
     ...step,
     context,
-    name: shownName(replicaId),
+    name: displayName(replicaId),
     isLeaderless: findReplica(context, replicaId)?.role === "peer",
     applied: after.applied.filter((version) => !includesVersion(before.applied, version)),
     stored: [...after.logged.toReversed(), ...after.applied].filter(

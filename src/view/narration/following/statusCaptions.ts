@@ -3,7 +3,7 @@ import type { Address, ReplicaId } from "../../../base/ids.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { FollowedOperation, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
@@ -34,7 +34,7 @@ function describeUnreachable(
     if (conditions.paused) return "paused";
     if (
       sources.length > 0 &&
-      sources.every((source) => !isConnected(health.facts.disconnectedLinks, source, replicaId))
+      sources.every((source) => !isConnected(health.inputs.disconnectedLinks, source, replicaId))
     )
       return `cut off from ${nameReplicas(sources)}`;
     return conditions.refusesWrites ? "refusing writes" : undefined;
@@ -61,7 +61,7 @@ function listReplicasWithoutWrite({ item }: CaptionContext, holders: readonly Re
 function narrateWaiting(context: CaptionContext, operation: FollowedOperation): Story {
   const { clientId, replicaId } = operation;
   const targetIds = replicaId === undefined ? [] : [replicaId];
-  const client = shownName(clientId);
+  const client = displayName(clientId);
   const obstacleTexts = [...describeUnreachable(context, targetIds, [clientId]), describeMissingLeader(context)];
   if (operation.kind === "read")
     return createCaption(
@@ -132,7 +132,7 @@ function narrateReplacement(
     write.wasConcurrent
       ? `The writes conflicted, and ${isLastWrite ? "last write wins kept the later timestamp" : "the conflict rule chose"}.`
       : "A later write supersedes an earlier one.",
-    write.wasConcurrent && `${shownName(write.clientId)} is never told.`,
+    write.wasConcurrent && `${displayName(write.clientId)} is never told.`,
     isByOtherClient && "That write came from the other traffic.",
   );
 }
@@ -140,7 +140,7 @@ function narrateReplacement(
 function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
   const { item } = context;
   const { fate, holders, replacedBy, outcome } = write;
-  const [value, client] = [nameVersion(write.version), shownName(write.clientId)];
+  const [value, client] = [nameVersion(write.version), displayName(write.clientId)];
   switch (fate) {
     case "waiting":
       return narrateWaiting(context, write);

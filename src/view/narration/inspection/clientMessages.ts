@@ -44,8 +44,8 @@ function leaderFields(context: MessageContext): readonly Field[] {
   return [roleField(context), ["leader", undefined, formatMembers(status.leaderId)]];
 }
 
-function subjectField({ carried, k }: MessageContext): Field {
-  return k === undefined ? ["item", carried?.records.map(formatRecord).join()] : ["nearest items", k];
+function subjectField({ payload, k }: MessageContext): Field {
+  return k === undefined ? ["item", payload?.records.map(formatRecord).join()] : ["nearest items", k];
 }
 
 function compareApplied({ position, replica }: MessageContext): Field {
@@ -97,11 +97,11 @@ export const CLIENT_MESSAGES: MessageKinds<
   clientReply: {
     name: () => "Reply",
     label: ({ answer }) => (answer === "acknowledged" ? "✓ ack" : ANSWERS[answer][0]),
-    fields: ({ requestId, answer }, { client, position, leader, carried }) => [
+    fields: ({ requestId, answer }, { client, position, leader, payload }) => [
       ["request", partsOfRequest(requestId).count, client?.awaited.includes(requestId) ? "waiting" : "not waiting"],
       ["result", ANSWERS[answer][0]],
       ["version", formatPosition(position)],
-      ["items", carried?.total],
+      ["items", payload?.total],
       ["leader", leader && formatMembers(leader), leader && formatMembers(client?.believedLeader)],
     ],
     rule: ({ answer }) => [ANSWERS[answer][1]],
@@ -133,7 +133,7 @@ export const CLIENT_MESSAGES: MessageKinds<
     fields: ({ readId }, context) => [
       ["read", readId],
       subjectField(context),
-      ["log ends at", undefined, formatPosition(context.replica?.logEnd)],
+      ["log ends at", undefined, formatPosition(context.replica?.lastLogVersion)],
     ],
     rule: () => ["A replica answers from its own data, and says where its log ends."],
   },
@@ -142,7 +142,7 @@ export const CLIENT_MESSAGES: MessageKinds<
     label: () => "my answer",
     fields: ({ readId }, { position, replica }) => [
       ["read", readId],
-      ["log ends at", formatPosition(position), formatPosition(replica?.logEnd)],
+      ["log ends at", formatPosition(position), formatPosition(replica?.lastLogVersion)],
     ],
     rule: (_, { cluster }) => [
       "The coordinator collects answers from a read quorum (R).",

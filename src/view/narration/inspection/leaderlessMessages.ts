@@ -17,13 +17,13 @@ const READ_REPAIRS: Readonly<Record<ReadRepair, string>> = {
   blocking: "A read repairs stale replicas before it answers.",
 };
 
-function compareFirstItem({ carried, replica }: MessageContext): readonly Field[] {
-  const first = carried?.records[0];
+function compareFirstItem({ payload, replica }: MessageContext): readonly Field[] {
+  const first = payload?.records[0];
   if (first === undefined) return [];
   const ownRecord = replica?.ownVersion;
   const ownValueText = ownRecord?.payload ? formatRecord(ownRecord) : ownRecord ? "deleted" : "absent";
   return [
-    [carried?.total === 1 ? "item" : "first item", formatRecord(first), ownValueText],
+    [payload?.total === 1 ? "item" : "first item", formatRecord(first), ownValueText],
     ["version", formatPosition(first.version), formatPosition(ownRecord?.version)],
   ];
 }

@@ -6,7 +6,7 @@ import { micros, timeBetween } from "../../../base/units.ts";
 import type { Inspection, MessageIdentity } from "../../../model/protocol/inspection/inspection.ts";
 import type { MessageSummary } from "../../../model/protocol/network/messageSummary.ts";
 import type { Message } from "../../../model/protocol/network/messages.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatAddress } from "../../store/format.ts";
 import { CLIENT_MESSAGES } from "./clientMessages.ts";
 import { CONTROLLER_MESSAGES } from "./controllerMessages.ts";
@@ -55,7 +55,7 @@ function describeDelivery({ sentAt }: MessageIdentity, { outcome, at }: Inspecti
 
 /** A fault of the receiver comes before every rule. */
 function describeReceiver({ address, process, replica }: Inspection): string | undefined {
-  const name = isReplica(address) ? shownName(address) : capitalize(formatAddress(address));
+  const name = isReplica(address) ? displayName(address) : capitalize(formatAddress(address));
   if (process === "down") return `${name} is down, and handles no messages until it restarts.`;
   if (process === "paused") return `${name} is paused, so messages wait until it resumes.`;
   return replica?.status?.isQuarantined
@@ -69,17 +69,17 @@ function describeKind<Kind extends Message["kind"]>(
   context: MessageContext,
 ): Omit<MessageText, "status"> {
   const { name, fields, rule, recordTable } = MESSAGE_KINDS[kind];
-  const { address, process, carried } = context;
+  const { address, process, payload } = context;
   const rows = fields(summary, context).filter(
     ([, sentValue, ownValue]) => sentValue !== undefined || ownValue !== undefined,
   );
-  const receiver = `${shownName(address)} ${process === "down" ? "on disk" : "now"}`;
+  const receiver = `${displayName(address)} ${process === "down" ? "on disk" : "now"}`;
   const columns = ["Field", "Message", ...(rows.some(([, , ownValue]) => ownValue !== undefined) ? [receiver] : [])];
   return {
     title: name(summary),
     fields: { title: "Fields", columns, rows },
     rule: [describeReceiver(context), ...rule(summary, context)].filter(Boolean).join(" "),
-    recordTable: recordTable && carried?.total ? tabulateRecords(...recordTable, carried) : undefined,
+    recordTable: recordTable && payload?.total ? tabulateRecords(...recordTable, payload) : undefined,
   };
 }
 

@@ -48,8 +48,8 @@ export const RAFT_MESSAGES: MessageKinds<
     label: ({ preVote }) => (preVote ? "would you vote?" : "vote for me"),
     fields: ({ term, lastLogTerm, lastLogIndex, preVote }, { replica, cluster }) => [
       ["term", term, replica?.currentTerm],
-      ["lastLogTerm", lastLogTerm, replica?.logEnd.term],
-      ["lastLogIndex", lastLogIndex, replica?.logEnd.logIndex],
+      ["lastLogTerm", lastLogTerm, replica?.lastLogVersion.term],
+      ["lastLogIndex", lastLogIndex, replica?.lastLogVersion.logIndex],
       ["votedFor", undefined, replica?.currentTerm === term ? formatMembers(replica.votedFor) : undefined],
       [
         "leader",
@@ -108,7 +108,7 @@ export const RAFT_MESSAGES: MessageKinds<
     },
     fields: ({ term, prevLogIndex, prevLogTerm, entries, leaderCommit }, context) => [
       compareTerms(term, context),
-      ["prevLogIndex", prevLogIndex, context.replica && `log ends at ${context.replica.logEnd.logIndex}`],
+      ["prevLogIndex", prevLogIndex, context.replica && `log ends at ${context.replica.lastLogVersion.logIndex}`],
       ["prevLogTerm", prevLogTerm, findOwnTerm(prevLogIndex, context)],
       ...entries
         .slice(0, 1)

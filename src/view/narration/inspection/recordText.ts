@@ -4,7 +4,7 @@ import type { Address } from "../../../base/ids.ts";
 import { type Micros, toSeconds } from "../../../base/units.ts";
 import type { DataRecord, RecordList } from "../../../model/protocol/inspection/inspection.ts";
 import { isInitialVersion, type Version } from "../../../model/protocol/item.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatShortPrice, truncateName } from "../../store/format.ts";
 
 /** Keeps a log entry on one line. */
@@ -24,13 +24,13 @@ export function formatInstant(at: Micros): string {
 }
 
 export function formatMembers(...addresses: readonly (Address | undefined)[]): string {
-  return addresses.flatMap((address) => (address === undefined ? [] : shownName(address))).join(", ") || "none";
+  return addresses.flatMap((address) => (address === undefined ? [] : displayName(address))).join(", ") || "none";
 }
 
 export function formatPosition(version: Version | undefined): string | undefined {
   if (version === undefined) return undefined;
   const { stamp, logIndex, term } = version;
-  if (stamp !== undefined) return `${formatInstant(stamp.at)} by ${shownName(stamp.coordinator)}`;
+  if (stamp !== undefined) return `${formatInstant(stamp.at)} by ${displayName(stamp.coordinator)}`;
   if (logIndex < 0) return "empty disk";
   return isInitialVersion(version) ? "initial data" : `${logIndex} (term ${term})`;
 }
@@ -48,7 +48,7 @@ const RECORD_COLUMNS = {
   Index: ({ version }) => version?.logIndex,
   Term: ({ version }) => version?.term,
   Version: ({ version }) => formatPosition(version) ?? "none",
-  For: ({ to }) => formatMembers(to),
+  For: ({ recipient }) => formatMembers(recipient),
   Content: formatRecord,
 } satisfies Record<string, (record: DataRecord) => Cell>;
 

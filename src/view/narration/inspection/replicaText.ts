@@ -5,7 +5,7 @@ import { type Micros, NEVER, timeBetween } from "../../../base/units.ts";
 import { electsLeader, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { InspectedReplica, Inspection } from "../../../model/protocol/inspection/inspection.ts";
 import type { ReplicaStatus, Role } from "../../../model/protocol/replication/step.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { findNextIndex } from "../../store/replication/nextIndex.ts";
 import {
   type Cell,
@@ -74,13 +74,13 @@ function listLogTables({ status, stored, queue }: InspectedReplica): readonly Te
   const log = tabulateRecords("Last log entries", ENTRY_COLUMNS, stored);
   if (status?.role !== "leader")
     return [log, tabulateRecords("Queue: entries that it has not confirmed", ENTRY_COLUMNS, queue)];
-  const rows = status.progress.map((peer) => [shownName(peer.replicaId), findNextIndex(peer), peer.matchIndex]);
+  const rows = status.progress.map((peer) => [displayName(peer.replicaId), findNextIndex(peer), peer.matchIndex]);
   return [{ title: "Followers", columns: ["Replica", "nextIndex", "matchIndex"], rows }, log];
 }
 
 export function describeReplica(inspection: Inspection): ReplicaText {
   const { replica, address, cluster } = inspection;
-  const name = shownName(address);
+  const name = displayName(address);
   if (replica === undefined)
     return { title: name, status: "It does not exist at this point of the run.", facts: [], tables: [] };
   const { status, stored, queue } = replica;

@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../../base/formatText.ts";
 import { rotatesAllRequests } from "../../../model/protocol/config/effectiveConfig.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatList } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "../clusterHealth.ts";
@@ -38,8 +38,8 @@ function explainWriteFailure({ config, health }: StoryContext, { bestCoordinator
   const shrunken = findShrunkenQuorum(health);
   const writeQuorum = shrunken ?? config.writeQuorum;
   if (bestCoordinator === undefined) return "The clients cannot reach any replica.";
-  const replicaName = shownName(bestCoordinator.replicaId);
-  if (health.facts.metadata?.connected.includes(bestCoordinator.replicaId) === false)
+  const replicaName = displayName(bestCoordinator.replicaId);
+  if (health.inputs.metadata?.connected.includes(bestCoordinator.replicaId) === false)
     return `${replicaName} refuses writes, because it cannot reach the metadata's leader.${shrunken ? ` Elsewhere, W has shrunk to ${shrunken}.` : ""}`;
   if (bestCoordinator.availableCopies < writeQuorum) {
     return `A write needs ${formatReplicaCount(writeQuorum)}, and ${replicaName} ${bestCoordinator.availableCopies === 0 ? "cannot write to any" : `can only write to ${spellNumber(bestCoordinator.availableCopies)}`}.`;
@@ -54,23 +54,23 @@ export function narrateWriteOutage(
 ): Story | undefined {
   const [first] = availabilities;
   if (first === undefined || availabilities.some(({ canWrite }) => canWrite)) return undefined;
-  const { health, facts } = context;
+  const { health, state } = context;
   const willResume = (healthAfter: ClusterHealth): boolean =>
     assessClientAvailability(healthAfter, healthAfter.rules).some(({ canWrite }) => canWrite);
-  const refusal = narrateMetadataOutage(health, facts.virtualNow);
+  const refusal = narrateMetadataOutage(health, state.virtualNow);
   if (refusal !== undefined) return { ...suggestFix(health, willResume), ...refusal };
   if (willResume(health))
     return {
       explainedFailures: "writeOutage",
-      sentence: "Writes have stopped until the quorum shrinks.",
+      headline: "Writes have stopped until the quorum shrinks.",
       reason: explainAwaitedExclusion(health),
       ...suggestWaitingForWrite(context, "How many replicas will a write need then?", "Wait for the timeout."),
     };
   const isRefused =
-    first.bestCoordinator && health.facts.metadata?.connected.includes(first.bestCoordinator.replicaId) === false;
+    first.bestCoordinator && health.inputs.metadata?.connected.includes(first.bestCoordinator.replicaId) === false;
   return {
     explainedFailures: "writeOutage",
-    sentence: isRefused ? "No client can write." : "Writes have stopped: too few replicas respond.",
+    headline: isRefused ? "No client can write." : "Writes have stopped: too few replicas respond.",
     reason: explainWriteFailure(context, first),
     ...suggestFix(health, willResume),
   };
@@ -81,8 +81,8 @@ export function narrateDegradedCluster(
   context: StoryContext,
   availabilities: readonly ClientAvailability[],
 ): Story | undefined {
-  const { health, facts, config } = context;
-  const { deadReplicas, liveReplicas, total } = health;
+  const { health, state, config } = context;
+  const { deadReplicas, liveReplicas, voterCount } = health;
   const isolated = findMinorityReplicas(health);
   const pausedReplicas = liveReplicas.filter((replica) => !isResponsive(replica) && !isolated.includes(replica));
   const unavailableReplicas = [...deadReplicas, ...pausedReplicas, ...isolated];
@@ -102,13 +102,13 @@ export function narrateDegradedCluster(
   );
   const recoverySuggestion = first && suggestRecovery(context, first, isIsolated);
   if (firstBlocked !== undefined) {
-    const clientNames = formatClientsByReplica(blockedClients, facts.clients);
-    const homeId = facts.clients.find(({ clientId }) => clientId === firstBlocked.clientId)?.homeReplica;
+    const clientNames = formatClientsByReplica(blockedClients, state.clients);
+    const homeId = state.clients.find(({ clientId }) => clientId === firstBlocked.clientId)?.homeReplica;
     const isOnlyHomeUnavailable =
       unavailableReplicas.length === 1 && blockedClients.length === 1 && homeId === first?.replicaId;
     return {
       explainedFailures: "someFailures",
-      sentence: pickFittingHeadline(
+      headline: pickFittingHeadline(
         isOnlyHomeUnavailable
           ? `${unavailableText}, and its client cannot write.`
           : `${unavailableText === "" ? "" : `${unavailableText}. `}${clientNames} cannot write.`,
@@ -123,21 +123,21 @@ export function narrateDegradedCluster(
     };
   }
   const countHeadline = capitalize(
-    `${spellNumber(unavailableReplicas.length)} of ${formatReplicaCount(total)} are unavailable`,
+    `${spellNumber(unavailableReplicas.length)} of ${formatReplicaCount(voterCount)} are unavailable`,
   );
-  const effect = describeStalledClients(facts) ?? WRITES_CONTINUE;
+  const effect = describeStalledClients(state) ?? WRITES_CONTINUE;
   // A client that rotates has no replica of its own to leave.
   const redirectedClients = rotatesAllRequests(config)
     ? []
     : availabilities.filter(({ usesOtherReplica }) => usesOtherReplica);
   return {
     explainedFailures: "someFailures",
-    sentence: pickFittingHeadline(`${unavailableText}. ${effect}`, `${countHeadline}. ${effect}`, effect),
+    headline: pickFittingHeadline(`${unavailableText}. ${effect}`, `${countHeadline}. ${effect}`, effect),
     reason:
       describeExclusion([health]) ??
       (redirectedClients.length > 0
-        ? `${formatClientsByReplica(redirectedClients, facts.clients)} now ${redirectedClients.length === 1 ? "uses" : "use"} another replica.`
-        : config.writeQuorum < total
+        ? `${formatClientsByReplica(redirectedClients, state.clients)} now ${redirectedClients.length === 1 ? "uses" : "use"} another replica.`
+        : config.writeQuorum < voterCount
           ? describeRepair(context, { isAway: true })
           : `A write needs ${formatReplicaCount(config.writeQuorum)}, and enough are reachable.`),
     ...recoverySuggestion,

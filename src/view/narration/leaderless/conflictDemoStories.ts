@@ -49,20 +49,20 @@ export function findSkippedModeChange({ events }: StoryHistory): ClusterEvent | 
 }
 
 /** Offers the conflict demonstration once the guided tour has reached a leaderless cluster. */
-export function suggestConflictDemo({ history, run, facts }: StoryContext): StorySuggestion | undefined {
-  const hasSeveralHomes = new Set(facts.clients.map(({ homeReplica }) => homeReplica)).size > 1;
+export function suggestConflictDemo({ history, run, state }: StoryContext): StorySuggestion | undefined {
+  const hasSeveralHomes = new Set(state.clients.map(({ homeReplica }) => homeReplica)).size > 1;
   if (findSkippedModeChange(history) === undefined || run.workload.dataset !== "products" || !hasSeveralHomes)
     return undefined;
   if (findDemoWrites(history).length > 0) return undefined;
   return {
     question: "What if two clients edit the same shoe?",
-    step: { label: "Write on both sides", action: { kind: "writeTwice" } },
+    button: { label: "Write on both sides", action: { kind: "createConflict" } },
   };
 }
 
 /** The story during the demonstration's partition. */
 export function narrateConflictDemo(context: StoryContext): Story | undefined {
-  const { history, facts } = context;
+  const { history, state } = context;
   const lastCommand = history.executedCommands.at(-1);
   if (lastCommand === undefined || !lastCommand.isByUser || !isPartitionCommand(lastCommand.command)) return undefined;
   const writes = findDemoWrites(history).filter(({ event }) => event.sequence > lastCommand.event.sequence);
@@ -70,31 +70,31 @@ export function narrateConflictDemo(context: StoryContext): Story | undefined {
   if (last === undefined || writes.at(-1)?.event !== last) return undefined;
   const writeTexts = writes
     .slice(0, 2)
-    .map((write) => `${formatClientsByReplica([write], facts.clients)} makes it ${write.productText}.`);
+    .map((write) => `${formatClientsByReplica([write], state.clients)} makes it ${write.productText}.`);
   return {
     explainedFailures: "someFailures",
-    sentence: "Both sides of the partition edit the same shoe.",
+    headline: "Both sides of the partition edit the same shoe.",
     reason: writeTexts.join(" "),
     ...suggestWaiting(context, "Which version survives the partition?", "Watch both sides."),
   };
 }
 
 /** The closing story, shown from when the partition heals until the next command. */
-export function narrateTourEnd({ history, facts }: StoryContext): Story | undefined {
+export function narrateTourEnd({ history, state }: StoryContext): Story | undefined {
   const lastWriteSequence = findDemoWrites(history).at(-1)?.event.sequence;
   if (
     lastWriteSequence === undefined ||
     findSkippedModeChange(history) === undefined ||
-    facts.disconnectedLinks.length > 0
+    state.disconnectedLinks.length > 0
   )
     return undefined;
   const commandsSinceWrite = history.executedCommands.filter(({ event }) => event.sequence > lastWriteSequence);
   // Choosing a conflict rule is recorded at the time of the heal, so it does not count as a later command.
   if (commandsSinceWrite.some(({ event }) => event.at !== commandsSinceWrite[0]?.event.at)) return undefined;
   return {
-    sentence: "You have finished the tour.",
+    headline: "You have finished the tour.",
     reason: "A write is only as safe as the replicas that hold it. Without a leader, writes can conflict.",
     question: "Ready to test your predictions?",
-    step: createLessonsButton(),
+    button: createLessonsButton(),
   };
 }

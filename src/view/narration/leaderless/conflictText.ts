@@ -5,7 +5,7 @@ import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ItemPayload } from "../../../model/protocol/item.ts";
 import type { PartitionConflict } from "../../../model/protocol/leaderless/conflict.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { findConflictPrices } from "../../store/leaderless/conflictPrices.ts";
 import { selectStoryHistory } from "../storyHistory.ts";
 import { spellNumber } from "../storyPhrases.ts";
@@ -14,7 +14,7 @@ import { describeDemoProduct } from "./conflictDemoStories.ts";
 
 /** Returns the conflict from the last partition, until any command other than a choice of conflict rule follows it. */
 export function findRecentConflict(
-  facts: Pick<StoryState, "conflict" | "feed" | "extent">,
+  facts: Pick<StoryState, "conflict" | "eventFeed" | "extent">,
 ): PartitionConflict | undefined {
   const { conflict } = facts;
   return conflict === undefined ||
@@ -23,7 +23,10 @@ export function findRecentConflict(
     : conflict;
 }
 
-export function isConflictRuleChosen({ at }: PartitionConflict, facts: Pick<StoryState, "feed" | "extent">): boolean {
+export function isConflictRuleChosen(
+  { at }: PartitionConflict,
+  facts: Pick<StoryState, "eventFeed" | "extent">,
+): boolean {
   return selectStoryHistory(facts).executedCommands.some(
     ({ event, command }) => event.at === at && command.kind === "setLeaderless",
   );
@@ -36,7 +39,7 @@ export function nameConflictSides(
 ): readonly string[] {
   const homes = writers.map((writer) => regions.find(({ replicas }) => replicas.includes(writer))?.name);
   const hasDistinctHomes = homes.every((home) => home !== undefined) && new Set(homes).size === writers.length;
-  return writers.map((writer, index) => (hasDistinctHomes ? homes[index] : undefined) ?? shownName(writer));
+  return writers.map((writer, index) => (hasDistinctHomes ? homes[index] : undefined) ?? displayName(writer));
 }
 
 const DEFAULT_NOUNS: Readonly<Record<ItemPayload["kind"], string>> = {

@@ -3,7 +3,7 @@
 import { capitalize } from "../../../base/formatText.ts";
 import { ZERO } from "../../../base/units.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { mayQuorumsShrinkApart } from "../../store/clusterSelectors.ts";
 import { findConflictPrices } from "../../store/leaderless/conflictPrices.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
@@ -44,7 +44,7 @@ import { createSettingButton, describeRepair, narrateDivergence } from "./repair
 
 const LESSON_SUGGESTION: StorySuggestion = {
   question: "Can you guess what happens next?",
-  step: createLessonsButton(),
+  button: createLessonsButton(),
 };
 
 /** The story after a lost write, until the next command. */
@@ -53,9 +53,9 @@ function narrateLoss(context: StoryContext): Story | undefined {
   const { total } = context.losses;
   if (lossEvent?.fact.kind !== "writeLost" || total === 0) return undefined;
   const isSingular = total === 1;
-  const explain = (cause: string): string => withLateLosses(cause, context.facts.requests, total);
+  const explain = (cause: string): string => withLateLosses(cause, context.state.requests, total);
   const baseStory = {
-    sentence: `${formatWriteCount(total, "acknowledged")} ${isSingular ? "was" : "were"} lost.`,
+    headline: `${formatWriteCount(total, "acknowledged")} ${isSingular ? "was" : "were"} lost.`,
     ...offerShowLoss(context),
   };
   if (lossEvent.fact.to === undefined)
@@ -64,7 +64,7 @@ function narrateLoss(context: StoryContext): Story | undefined {
     ...baseStory,
     reason: explain(describeClock(context) ?? "Two writes to one product conflicted, and only one was kept."),
     question: "What decides which write wins?",
-    step: createCompareRulesButton("Show which write wins"),
+    button: createCompareRulesButton("Show which write wins"),
   };
 }
 
@@ -78,18 +78,20 @@ function findSkewedClocks({ health: { liveReplicas, config } }: StoryContext): r
 
 function describeClock(context: StoryContext): string | undefined {
   const [first] = findSkewedClocks(context);
-  return first === undefined ? undefined : `${shownName(first.replicaId)}'s clock is wrong, so an older write may win.`;
+  return first === undefined
+    ? undefined
+    : `${displayName(first.replicaId)}'s clock is wrong, so an older write may win.`;
 }
 
 function narrateClockSkew(context: StoryContext): Story | undefined {
   const [first] = findSkewedClocks(context);
   if (first === undefined) return undefined;
-  const replicaName = shownName(first.replicaId);
+  const replicaName = displayName(first.replicaId);
   return {
-    sentence: `${replicaName}'s clock is wrong.`,
+    headline: `${replicaName}'s clock is wrong.`,
     reason: "When two writes conflict, the older one may win.",
     question: "What if the clock were correct?",
-    step: createCommandButton(`Correct ${replicaName}'s clock`, {
+    button: createCommandButton(`Correct ${replicaName}'s clock`, {
       kind: "clock",
       replicaId: first.replicaId,
       offset: ZERO,
@@ -99,34 +101,34 @@ function narrateClockSkew(context: StoryContext): Story | undefined {
 }
 
 /** The story when read and write quorums may not overlap. */
-function narrateDisjointQuorums({ config, facts, history }: StoryContext): Story | undefined {
+function narrateDisjointQuorums({ config, state, history }: StoryContext): Story | undefined {
   const { writeQuorum, readQuorum, replicaCount, regions } = config;
   const [region] = regions;
   if (usesRegionalQuorums(config) && region !== undefined) {
     return {
-      sentence: "Writes are acknowledged within their own region.",
+      headline: "Writes are acknowledged within their own region.",
       reason: "A search in another region may miss them.",
       ...(hasExecuted(history, isPartitionCommand)
         ? LESSON_SUGGESTION
         : {
             question: "What if a region is isolated?",
-            step: createIsolateRegionButton(region, facts.clients),
+            button: createIsolateRegionButton(region, state.clients),
           }),
     };
   }
   if (mayQuorumsShrinkApart(config))
     return {
-      sentence: "After a failure, a search may miss a write.",
+      headline: "After a failure, a search may miss a write.",
       reason: "Quorums shrink while replicas are unreachable, so W and R need not overlap.",
       ...LESSON_SUGGESTION,
     };
   if (writeQuorum + readQuorum > replicaCount) return undefined;
   const overlappingReadQuorum = replicaCount - writeQuorum + 1;
   return {
-    sentence: "A search may miss an acknowledged write.",
+    headline: "A search may miss an acknowledged write.",
     reason: `${capitalize(formatReplicaCount(writeQuorum))} ${writeQuorum === 1 ? "has" : "have"} it at first, and a search may ask ${readQuorum === 1 ? "another" : "others"}.`,
     question: `What if a search asked ${formatReplicaCount(overlappingReadQuorum)}?`,
-    step: createCommandButton(`Use a read quorum of ${overlappingReadQuorum}`, {
+    button: createCommandButton(`Use a read quorum of ${overlappingReadQuorum}`, {
       kind: "setQuorum",
       writeQuorum,
       readQuorum: overlappingReadQuorum,
@@ -149,35 +151,38 @@ function getTriedFaults(history: StoryHistory): { readonly hasKilled: boolean; r
   };
 }
 
-function suggestExperiment(context: StoryContext): Pick<Story, "question" | "step"> {
-  const { history, losses, config, health, facts } = context;
+function suggestExperiment(context: StoryContext): Pick<Story, "question" | "button"> {
+  const { history, losses, config, health, state } = context;
   const conflictDemo = suggestConflictDemo(context);
   if (conflictDemo !== undefined) return conflictDemo;
   const [first] = health.liveReplicas;
   const { hasKilled, hasPartitioned } = getTriedFaults(history);
   if (first !== undefined && !hasKilled) {
-    return { question: "What is lost if one dies?", step: createKillButton(first.replicaId) };
+    return { question: "What is lost if one dies?", button: createKillButton(first.replicaId) };
   }
   if (first !== undefined && !hasPartitioned) {
     return {
       question: "What if the network is partitioned?",
-      step: createIsolateButton(first.replicaId, facts.clients),
+      button: createIsolateButton(first.replicaId, state.clients),
     };
   }
   if (losses.total === 0 || leaderlessConfigOf(config).askBeforeWriting) return LESSON_SUGGESTION;
-  const step = createSettingButton("Read before writing", context, { askBeforeWriting: true });
-  return { question: "What if replicas checked with each other first?", step };
+  const button = createSettingButton("Read before writing", context, { askBeforeWriting: true });
+  return { question: "What if replicas checked with each other first?", button };
 }
 
 /** Describes the last command if it restarted a replica or healed the network. */
-function describeRecovery(context: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
+function describeRecovery(context: StoryContext): Pick<Story, "headline" | "reason"> | undefined {
   const last = context.history.executedCommands.at(-1)?.command;
   if (context.losses.total > 0 || !getTriedFaults(context.history).hasKilled) return undefined;
   if (last?.kind === "restart") {
-    return { sentence: `${shownName(last.replicaId)} is back and accepting writes.`, reason: describeRepair(context) };
+    return {
+      headline: `${displayName(last.replicaId)} is back and accepting writes.`,
+      reason: describeRepair(context),
+    };
   }
   return last?.kind === "heal"
-    ? { sentence: "The partition has healed. Nothing was lost.", reason: describeRepair(context) }
+    ? { headline: "The partition has healed. Nothing was lost.", reason: describeRepair(context) }
     : undefined;
 }
 
@@ -191,7 +196,7 @@ function narrateHealthy(context: StoryContext): Story {
   const { config, losses } = context;
   const { replicaCount, writeQuorum } = config;
   const introduction = narrateMetadataLeader(context.health);
-  const defaultSentence = introduction?.sentence ?? "There is no leader. Any replica accepts writes.";
+  const defaultSentence = introduction?.headline ?? "There is no leader. Any replica accepts writes.";
   const baseStory =
     narrateAutomaticFaults(context, defaultSentence) ??
     narrateClockSkew(context) ??
@@ -206,10 +211,10 @@ function narrateHealthy(context: StoryContext): Story {
       : `${spellQuantity(writeQuorum, "replica has", "replicas have")} it`;
   const lostText = `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`;
   return {
-    sentence: isSingular ? "One replica holds all the data." : defaultSentence,
+    headline: isSingular ? "One replica holds all the data." : defaultSentence,
     reason:
       losses.total > 0
-        ? withLateLosses(lostText, context.facts.requests, losses.total)
+        ? withLateLosses(lostText, context.state.requests, losses.total)
         : isSingular
           ? "Each write is stored on only one disk."
           : `A write is acknowledged once ${quorumText}.`,
@@ -221,8 +226,8 @@ function narrateHealthy(context: StoryContext): Story {
 
 /** The story for a product that was updated on both sides of the last partition. */
 function narrateConflict(context: StoryContext): Story | undefined {
-  const { facts, config } = context;
-  const conflict = findRecentConflict(facts);
+  const { state, config } = context;
+  const conflict = findRecentConflict(state);
   if (conflict === undefined) return narrateTourEnd(context);
   // The guided tour replays its partition in leaderless mode. Skip that conflict, because the shoe demonstration is
   // clearer.
@@ -233,11 +238,11 @@ function narrateConflict(context: StoryContext): Story | undefined {
     ({ at, fact }) => at >= (conflict.since ?? 0) && fact.kind === "commandDone" && fact.command.kind === "write",
   );
   if (!hasUserWritten && compareWithEarlierModes(context) !== undefined) return undefined;
-  const baseStory = { sentence: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
+  const baseStory = { headline: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
   const suggestion = findConflictPrices(conflict.texts)
-    ? { question: "What would another rule keep?", step: createCompareRulesButton("Compare the rules") }
-    : { question: "Who can still find it?", step: createCompareRulesButton() };
-  return facts.seenConflictAt === conflict.at || isConflictRuleChosen(conflict, facts)
+    ? { question: "What would another rule keep?", button: createCompareRulesButton("Compare the rules") }
+    : { question: "Who can still find it?", button: createCompareRulesButton() };
+  return state.seenConflictAt === conflict.at || isConflictRuleChosen(conflict, state)
     ? (narrateTourEnd(context) ?? {
         ...baseStory,
         secondaryButton: createCompareRulesButton("Compare the rules"),
@@ -249,7 +254,7 @@ function narrateConflict(context: StoryContext): Story | undefined {
 /** Chooses the highest-priority story for a leaderless cluster. */
 export function narrateLeaderlessCluster(context: StoryContext): Story {
   const { health } = context;
-  if (health.liveReplicas.length === 0) return narrateAllDown(context.facts, health.total);
+  if (health.liveReplicas.length === 0) return narrateAllDown(context.state, health.voterCount);
   const availabilities = assessClientAvailability(health);
   const distanceStory = narrateDistantReplicas(context);
   return (

@@ -52,9 +52,9 @@ function assessClient(
   coordinators: readonly Coordinator[],
   { clientId, homeReplica }: ClientSummary,
 ): ClientAvailability {
-  const { facts } = health;
+  const { inputs } = health;
   const reachableCoordinators = coordinators.filter(({ replicaId }) =>
-    isConnected(facts.disconnectedLinks, clientId, replicaId),
+    isConnected(inputs.disconnectedLinks, clientId, replicaId),
   );
   const writableCoordinator = reachableCoordinators.find(({ canWrite }) => canWrite);
   return {
@@ -89,7 +89,7 @@ export function assessClientAvailability(health: ClusterHealth, rules?: QuorumRu
   const coordinators = health.liveReplicas
     .filter(isResponsive)
     .map((replica) => assessCoordinator(health, replica, rules));
-  return health.facts.clients.map((client) => assessClient(health, coordinators, client));
+  return health.inputs.clients.map((client) => assessClient(health, coordinators, client));
 }
 
 /** The size of the smallest write quorum in use, if leaving out replicas has made it smaller than W. */

@@ -5,7 +5,7 @@ import { formatClock, formatDuration } from "../../../base/formatTime.ts";
 import { type Micros, micros, millis } from "../../../base/units.ts";
 import type { Claim } from "../../../model/protocol/events/chronicle.ts";
 import type { LeaderlessClaim, Remedy } from "../../../model/protocol/leaderless/leaderlessChronicle.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatCount, formatList, formatNames } from "../../store/format.ts";
 import { formatItem, type ItemNameContext } from "../itemNames.ts";
 
@@ -39,7 +39,7 @@ function describeClockSkew(clockAhead: Micros): string {
 }
 
 function describeStampedClaim({ which, actor, takenAt, stamp, clockAhead }: ClaimOfKind<"stamped">): string {
-  const acceptedText = `${shownName(actor)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
+  const acceptedText = `${displayName(actor)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
   // The time stamp of a coordinator is always higher than all that it has given or received.
   const timestampSuffix = stamp > takenAt + clockAhead + MILLISECOND ? ", later than any timestamp it had seen" : "";
   return `${acceptedText} and timestamped it ${formatClock(stamp)}${timestampSuffix}`;
@@ -75,9 +75,11 @@ function describeMissedBy({ id, actor, holders, wasRead }: ClaimOfKind<"missedBy
   return `${lackedText} ${newest} of ${formatItem(id, context)}${holdersText}`;
 }
 
-function describeMixedModels({ models: { queryModel, otherModelCount, items } }: ClaimOfKind<"modelsMixed">): string {
+function describeMixedModels({
+  models: { queryModel, otherModelCount, itemCount },
+}: ClaimOfKind<"modelsMixed">): string {
   const [ownOrdinal, otherOrdinal] = queryModel === 1 ? ["first", "second"] : ["second", "first"];
-  return `the query was embedded by the ${ownOrdinal} model, and ${formatCount(otherModelCount)} of ${plural(items, "item")} by the ${otherOrdinal}: vectors from different models cannot be compared`;
+  return `the query was embedded by the ${ownOrdinal} model, and ${formatCount(otherModelCount)} of ${plural(itemCount, "item")} by the ${otherOrdinal}: vectors from different models cannot be compared`;
 }
 
 function describeRemedy(remedy: Remedy): string {
@@ -107,7 +109,7 @@ export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNam
     case "copied":
       return describeCopiedClaim(claim);
     case "diskLost":
-      return `${shownName(claim.actor)} lost it ${DISK_LOSSES[claim.cause]}`;
+      return `${displayName(claim.actor)} lost it ${DISK_LOSSES[claim.cause]}`;
     case "counted":
       return describeCountedClaim(claim);
     case "missedBy":
@@ -117,11 +119,11 @@ export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNam
     case "modelsMixed":
       return describeMixedModels(claim);
     case "lacked":
-      return `${shownName(claim.actor)} does not have the latest write of ${formatItem(claim.id, context)}`;
+      return `${displayName(claim.actor)} does not have the latest write of ${formatItem(claim.id, context)}`;
     case "keptFor":
-      return `${shownName(claim.actor)} holds it as a hint until it is delivered to ${shownName(claim.to)}`;
+      return `${displayName(claim.actor)} holds it as a hint until it is delivered to ${displayName(claim.to)}`;
     case "cameBack":
-      return `${shownName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${formatDuration(claim.tombstoneGrace)}`;
+      return `${displayName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${formatDuration(claim.tombstoneGrace)}`;
     case "remedies":
       return `${formatList(claim.remedies.map(describeRemedy), "or")} would have prevented it`;
   }

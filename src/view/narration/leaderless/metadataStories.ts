@@ -24,9 +24,9 @@ function nameMembers(members: readonly Address[], isSharded: boolean): string {
 }
 
 /** Undefined while the metadata has a leader. Without a majority, the caller suggests the repair. */
-export function narrateMetadataOutage({ facts }: ClusterHealth, now: Micros, isSharded = false): Story | undefined {
-  if (facts.metadata === undefined || facts.metadata.group.leader !== undefined) return undefined;
-  const { election, majoritySize, members, running } = facts.metadata.group;
+export function narrateMetadataOutage({ inputs }: ClusterHealth, now: Micros, isSharded = false): Story | undefined {
+  if (inputs.metadata === undefined || inputs.metadata.group.leader !== undefined) return undefined;
+  const { election, majoritySize, members, running } = inputs.metadata.group;
   const voters =
     running &&
     nameMembers(
@@ -36,7 +36,7 @@ export function narrateMetadataOutage({ facts }: ClusterHealth, now: Micros, isS
   if (election === undefined && voters && members.length === 1)
     return {
       explainedFailures: "writeOutage",
-      sentence: `Writes are refused: the metadata needs ${voters}.`,
+      headline: `Writes are refused: the metadata needs ${voters}.`,
       reason: `Every write needs the metadata's leader. Only ${voters} has a vote, so no other node can take over.`,
     };
   if (election === undefined) {
@@ -45,23 +45,23 @@ export function narrateMetadataOutage({ facts }: ClusterHealth, now: Micros, isS
       : `Electing one takes ${spellNumber(majoritySize)} of ${voters ? `its ${spellQuantity(members.length, "voter")}` : countMembers(members.length, isSharded)}.`;
     return {
       explainedFailures: "writeOutage",
-      sentence: "Writes are refused: the metadata has no majority.",
+      headline: "Writes are refused: the metadata has no majority.",
       reason: `Every write needs the metadata's leader. ${problemText}`,
     };
   }
   return {
     explainedFailures: "writeOutage",
-    sentence: "Writes are refused: the metadata has no leader.",
+    headline: "Writes are refused: the metadata has no leader.",
     reason:
       "Every write needs the schema from that leader, so writes stop until an election ends. Searches do not need it.",
     question: "What happens after the election?",
-    step: createSkipButton(election, now),
+    button: createSkipButton(election, now),
   };
 }
 
 /** For writes that will resume once their quorums have shrunk. */
-export function explainAwaitedExclusion({ facts, config }: ClusterHealth, isSharded = false): string {
-  const { unreachable = [], excluded = [] } = facts.metadata?.group ?? {};
+export function explainAwaitedExclusion({ inputs, config }: ClusterHealth, isSharded = false): string {
+  const { unreachable = [], excluded = [] } = inputs.metadata?.group ?? {};
   const names = nameMembers(
     unreachable.filter((id) => !excluded.includes(id)),
     isSharded,
@@ -72,10 +72,10 @@ export function explainAwaitedExclusion({ facts, config }: ClusterHealth, isShar
 /** `groups` has the cluster, or some of its shards. Undefined unless a quorum there leaves out a replica. */
 export function describeExclusion(groups: readonly ClusterHealth[], isSharded = false): string | undefined {
   const affectedGroup = groups.find(
-    ({ facts: { metadata } }) => metadata?.group.leader && metadata.excluded.length > 0,
+    ({ inputs: { metadata } }) => metadata?.group.leader && metadata.excluded.length > 0,
   );
   if (affectedGroup === undefined) return undefined;
-  const names = nameMembers(affectedGroup.facts.metadata?.group.excluded ?? [], isSharded);
+  const names = nameMembers(affectedGroup.inputs.metadata?.group.excluded ?? [], isSharded);
   const sizes = groups.flatMap((health) => findShrunkenQuorum(health) ?? []);
   const configuredQuorum = affectedGroup.config.writeQuorum;
   return sizes.length === 0
@@ -84,14 +84,14 @@ export function describeExclusion(groups: readonly ClusterHealth[], isSharded = 
 }
 
 /** Introduces the metadata of a healthy cluster without shards. */
-export function narrateMetadataLeader({ facts, total }: ClusterHealth): Story | undefined {
-  const leader = facts.metadata?.group.leader;
-  if (leader === undefined || !isReplica(leader) || total === 1) return undefined;
+export function narrateMetadataLeader({ inputs, voterCount }: ClusterHealth): Story | undefined {
+  const leader = inputs.metadata?.group.leader;
+  if (leader === undefined || !isReplica(leader) || voterCount === 1) return undefined;
   const leaderName = labelMember(leader, false);
   return {
-    sentence: `The data has no leader, but ${leaderName} leads the metadata.`,
+    headline: `The data has no leader, but ${leaderName} leads the metadata.`,
     reason: `Metadata describes the data, such as its schema. Any replica accepts writes while it can reach ${leaderName}.`,
     question: `What stops if ${leaderName} dies?`,
-    step: createKillButton(leader),
+    button: createKillButton(leader),
   };
 }

@@ -28,12 +28,12 @@ function describeBackgroundRepair(config: StoryContext["config"]): string {
 }
 
 /** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
-export function describeRepair({ config, health, facts }: StoryContext, { isAway = false } = {}): string {
-  if (health.total === 1) return "No other replica could take writes meanwhile.";
+export function describeRepair({ config, health, state }: StoryContext, { isAway = false } = {}): string {
+  if (health.voterCount === 1) return "No other replica could take writes meanwhile.";
   if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
   if (isAway) return "Other replicas keep new writes and deliver them later (hinted handoff).";
   // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
-  const isKept = facts.replicas.some(({ hints }) => hints.length > 0);
+  const isKept = state.replicas.some(({ hints }) => hints.length > 0);
   return !isKept && health.liveReplicas.some(({ lag }) => lag >= HINT_AFTER)
     ? `No hint is waiting. ${describeBackgroundRepair(config)}`
     : "Other replicas hold missed writes and deliver them later (hinted handoff).";
@@ -44,32 +44,32 @@ export function narrateDivergence(context: StoryContext): Story | undefined {
   const { liveReplicas, config } = context.health;
   const laggingReplicas = liveReplicas.filter(({ lag }) => lag >= HINT_AFTER);
   const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
-  const isKept = context.facts.replicas.some(({ hints }) => hints.length > 0);
+  const isKept = context.state.replicas.some(({ hints }) => hints.length > 0);
   const rounds = isKept ? describeHintRounds(config) : undefined;
   if (laggingReplicas.length === 0 || (rounds === undefined && ((antiEntropy && repairDelay === 0) || isKept)))
     return undefined;
   const verb = laggingReplicas.length === 1 ? "is missing" : "are missing";
   const story = {
-    sentence: pickFittingHeadline(
+    headline: pickFittingHeadline(
       `${formatReplicaNames(laggingReplicas)} ${verb} some writes.`,
       `${capitalize(formatReplicaCount(laggingReplicas.length))} ${verb} some writes.`,
     ),
     reason: describeRepair(context),
     question: "What if the replicas compared their data?",
-    step: createSettingButton("Turn on anti-entropy", context, { antiEntropy: true }),
+    button: createSettingButton("Turn on anti-entropy", context, { antiEntropy: true }),
   };
   if (rounds !== undefined)
     return {
-      sentence: story.sentence,
+      headline: story.headline,
       reason: `${rounds} A replica answers searches before its hints arrive.`,
       ...suggestWaiting(context, "When do the replicas agree again?", "Watch the hints."),
     };
   const reason = describeDelayedRepair(config);
   if (reason === undefined) return story;
-  const [question, step] = ["When do the replicas agree again?", offerSpeedUp(context, toSeconds(repairDelay))];
+  const [question, button] = ["When do the replicas agree again?", offerSpeedUp(context, toSeconds(repairDelay))];
   return {
-    sentence: story.sentence,
+    headline: story.headline,
     reason,
-    ...(step ? { question, step } : suggestWaiting(context, question, "Wait for a later round of repair.")),
+    ...(button ? { question, button } : suggestWaiting(context, question, "Wait for a later round of repair.")),
   };
 }

@@ -56,36 +56,36 @@ function usesCommittedConfig({ members }: MembershipFrame, replica: ReplicaSumma
 }
 
 /** Finds a voter set in which `leader` cannot reach a majority. During joint consensus there are two sets. */
-function findMissingMajority({ facts }: StoryContext, group: MembershipFrame, leader: ReplicaSummary) {
-  const reachableReplicas = facts.replicas.filter(
-    (replica) => isResponsive(replica) && isConnected(facts.disconnectedLinks, leader.replicaId, replica.replicaId),
+function findMissingMajority({ state }: StoryContext, group: MembershipFrame, leader: ReplicaSummary) {
+  const reachableReplicas = state.replicas.filter(
+    (replica) => isResponsive(replica) && isConnected(state.disconnectedLinks, leader.replicaId, replica.replicaId),
   );
   const tally = tallyQuorum(majorityQuorumOf(leader.knownMembers ?? group.members), listReplicaIds(reachableReplicas));
   return tally.count < tally.needed ? tally : undefined;
 }
 
 /** Offers to heal the network or recover one of these replicas. Undefined if nothing is broken. */
-function createRecoveryButton({ facts }: StoryContext, ids: readonly ReplicaId[]): StoryButton | undefined {
-  if (facts.disconnectedLinks.length > 0) return createHealButton();
-  const unresponsiveReplica = facts.replicas.find(
+function createRecoveryButton({ state }: StoryContext, ids: readonly ReplicaId[]): StoryButton | undefined {
+  if (state.disconnectedLinks.length > 0) return createHealButton();
+  const unresponsiveReplica = state.replicas.find(
     (replica) => ids.includes(replica.replicaId) && !isResponsive(replica),
   );
   return unresponsiveReplica && createRecoverButton(unresponsiveReplica);
 }
 
 export function suggestRestoring(context: StoryContext, ids: readonly ReplicaId[]): StorySuggestion {
-  const step = createRecoveryButton(context, ids);
-  return step
-    ? { question: "What if more replicas responded?", step }
+  const button = createRecoveryButton(context, ids);
+  return button
+    ? { question: "What if more replicas responded?", button }
     : suggestWaiting(context, "How will this end?", "Watch the replicas.");
 }
 
 /** Asks about a step that takes a few round trips. Offers faster playback if those are slow, as between regions. */
 function suggestBriefWait(context: StoryContext, question: string, note: string): StorySuggestion {
-  const step = context.facts.isPlaying
+  const button = context.state.isPlaying
     ? offerSpeedUp(context, toSeconds(context.config.electionTimeout.max))
     : undefined;
-  return step === undefined ? suggestWaiting(context, question, note) : { question, step };
+  return button === undefined ? suggestWaiting(context, question, note) : { question, button };
 }
 
 /** Offers to cancel the first request. A request that removes a non-voter cannot be cancelled. */
@@ -99,16 +99,16 @@ export function offerCancel({ requests: [request], members }: MembershipFrame): 
 function describeBlockedRestart(context: StoryContext, group: MembershipFrame): Story | undefined {
   const { health, losses } = context;
   const [leader, rivalLeader] = health.leaders;
-  const step = createRecoveryButton(context, group.members.voters);
+  const button = createRecoveryButton(context, group.members.voters);
   const acceptsWrites = leader !== undefined && rivalLeader === undefined && canAcknowledgeWrites(health, leader);
-  if (step === undefined || !acceptsWrites || losses.doomed > 0) return undefined;
+  if (button === undefined || !acceptsWrites || losses.doomed > 0) return undefined;
   return {
     explainedFailures: "someFailures",
-    sentence: "The rolling restart is waiting.",
+    headline: "The rolling restart is waiting.",
     reason: `Stopping another replica would ${hasController(context.config) ? "stop writes" : "leave no quorum"}.`,
     ...offerCancel(group),
     question: "How can it continue?",
-    step,
+    button,
   };
 }
 
@@ -118,11 +118,11 @@ export function narrateRollingRestart(
   { stopped, plan, isBlocked }: RollingRestartRequest,
 ): Story | undefined {
   if (isBlocked) return describeBlockedRestart(context, group);
-  const { facts, health, losses } = context;
-  const { replicas } = health.facts;
+  const { state, health, losses } = context;
+  const { replicas } = health.inputs;
   const last = replicas.find(({ replicaId }) => replicaId === stopped.at(-1));
   if (!replicas.every((replica) => replica === last || isResponsive(replica))) return undefined;
-  if (facts.disconnectedLinks.length > 0) {
+  if (state.disconnectedLinks.length > 0) {
     const [leader, rivalLeader] = health.leaders;
     if (leader === undefined || rivalLeader !== undefined || !canAcknowledgeWrites(health, leader) || losses.doomed > 0)
       return undefined;
@@ -130,17 +130,17 @@ export function narrateRollingRestart(
       const replicaName = nameOf(last.replicaId);
       return {
         explainedFailures: "someFailures",
-        sentence: "The rolling restart has stalled.",
+        headline: "The rolling restart has stalled.",
         reason: `${replicaName} is ${describeSeparation(health, [last])}. The restart waits until ${replicaName} has caught up.`,
         ...offerCancel(group),
         question: "How can it continue?",
-        step: createHealButton(),
+        button: createHealButton(),
       };
     }
   }
   const [deadReplica] = health.deadReplicas;
   return {
-    sentence: "A rolling restart is in progress.",
+    headline: "A rolling restart is in progress.",
     reason:
       deadReplica === undefined
         ? "All replicas are up at the moment."
@@ -156,16 +156,16 @@ function narrateJoiningReplica(
   newcomer: ReplicaSummary,
   leader?: ReplicaSummary,
 ): Story {
-  const { facts, health, config } = context;
+  const { state, health, config } = context;
   const { replicaId: subjectId } = newcomer;
   const replicaName = nameOf(subjectId);
   const canReachLeader =
-    isResponsive(newcomer) && isConnected(facts.disconnectedLinks, subjectId, leader?.replicaId ?? subjectId);
+    isResponsive(newcomer) && isConnected(state.disconnectedLinks, subjectId, leader?.replicaId ?? subjectId);
   if (!canReachLeader) {
     const isAwaitedLearner = leader === undefined && group.members.learners.includes(subjectId);
     return {
       ...(isAwaitedLearner && { explainedFailures: "writeOutage" }),
-      sentence: `The new replica ${replicaName} is not responding.`,
+      headline: `The new replica ${replicaName} is not responding.`,
       reason: isAwaitedLearner
         ? "Writes have stopped because they must reach it too."
         : "It cannot catch up until it responds.",
@@ -175,29 +175,29 @@ function narrateJoiningReplica(
   if (leader === undefined) {
     return {
       subjectId,
-      sentence: `${replicaName} is catching up before it joins the quorum.`,
+      headline: `${replicaName} is catching up before it joins the quorum.`,
       reason: "It is fetching the existing data. New writes must reach it too.",
       ...suggestBriefWait(context, `What changes once ${replicaName} has joined?`, "Watch it catch up."),
     };
   }
   if (newcomer.membership !== "learner" && leader.knownMembers?.learners.includes(subjectId) !== true) {
     return {
-      sentence: `${replicaName} is waiting to join.`,
+      headline: `${replicaName} is waiting to join.`,
       reason: "A majority must agree first.",
       ...suggestBriefWait(context, "Will they agree?", "Watch the replicas."),
     };
   }
   return {
     subjectId,
-    sentence: `${replicaName} is catching up as a learner.`,
-    reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(config, health.total)}`,
+    headline: `${replicaName} is catching up as a learner.`,
+    reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(config, health.voterCount)}`,
     ...suggestBriefWait(context, `What changes once ${replicaName} can vote?`, "Watch it catch up."),
   };
 }
 
 /** Without a leader: why the removal of `leavingIds` waits, and what would help; undefined if it can continue. */
 function explainBlockedRemoval(context: StoryContext, { members }: MembershipFrame, leavingIds: readonly ReplicaId[]) {
-  const { replicas, disconnectedLinks, membership } = context.facts;
+  const { replicas, disconnectedLinks, membership } = context.state;
   const voters = replicas.filter(({ replicaId }) => votersOf(members).includes(replicaId));
   const cause = findRemovalBlocker(
     membership?.configured ?? context.config,
@@ -224,16 +224,16 @@ function narrateChangeProgress(
   request: MembershipRequest,
   leader?: ReplicaSummary,
 ): Story {
-  const { facts, health, config, history } = context;
+  const { state, health, config, history } = context;
   const { voters, outgoing } = leader?.knownMembers ?? group.members;
   const next = suggestBriefWait(context, "Who will the members be?", "Watch the replicas.");
   if (leader !== undefined && outgoing !== undefined) {
     const formatMajority = ({ length }: readonly ReplicaId[]) =>
       `${spellNumber(countVotesToElect(length))} of ${spellNumber(length)}`;
     const reason = `Joint consensus needs ${formatMajority(outgoing)} old members and ${formatMajority(voters)} new members.`;
-    return { sentence: "Old and new majorities must agree.", reason, ...next };
+    return { headline: "Old and new majorities must agree.", reason, ...next };
   }
-  const newcomer = facts.replicas.find(
+  const newcomer = state.replicas.find(
     ({ replicaId }) => request.joining.includes(replicaId) && !voters.includes(replicaId),
   );
   if (newcomer !== undefined) return narrateJoiningReplica(context, group, newcomer, leader);
@@ -250,17 +250,17 @@ function narrateChangeProgress(
   const blockedRemoval =
     leader === undefined && leavingIds.length > 0 ? explainBlockedRemoval(context, group, leavingIds) : undefined;
   if (blockedRemoval !== undefined)
-    return { explainedFailures: "someFailures", sentence: pickFittingHeadline(removed, changeText), ...blockedRemoval };
+    return { explainedFailures: "someFailures", headline: pickFittingHeadline(removed, changeText), ...blockedRemoval };
   if (joinedIds.length === 1 && leavingIds.length > 0) {
-    const quorumText = describeRequiredReplicas(config, health.total);
+    const quorumText = describeRequiredReplicas(config, health.voterCount);
     return {
-      sentence: `${formatNames(joinedIds)} ${leader === undefined ? "has joined" : "can now vote"}. ${quorumText}`,
+      headline: `${formatNames(joinedIds)} ${leader === undefined ? "has joined" : "can now vote"}. ${quorumText}`,
       reason: removed,
       ...next,
     };
   }
   return {
-    sentence: leavingIds.length === 0 ? changeText : pickFittingHeadline(removed, changeText),
+    headline: leavingIds.length === 0 ? changeText : pickFittingHeadline(removed, changeText),
     reason:
       leader === undefined
         ? "The replicas exchange their data first, so that no write is lost."
@@ -275,7 +275,7 @@ function narrateLostMajority(
   group: MembershipFrame,
   leader?: ReplicaSummary,
 ): Story | undefined {
-  const { liveReplicas, deadReplicas, total, majority } = context.health;
+  const { liveReplicas, deadReplicas, voterCount, majority } = context.health;
   const ableVoters = liveReplicas.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
   const [survivor, lastDeadReplica] = [
     ableVoters.find((replica) => replica === leader) ?? ableVoters[0],
@@ -284,17 +284,18 @@ function narrateLostMajority(
   if (hasElectionQuorum(context.health, liveReplicas) || survivor === undefined || lastDeadReplica === undefined)
     return undefined;
   const describeSurvivors = (names: string) =>
-    `Of ${spellNumber(total)} replicas, only ${names} ${isOrAre(liveReplicas)} left.`;
+    `Of ${spellNumber(voterCount)} replicas, only ${names} ${isOrAre(liveReplicas)} left.`;
   const baseStory: Omit<Story, "reason"> = {
     explainedFailures: "writeOutage",
-    sentence: pickFittingHeadline(
+    headline: pickFittingHeadline(
       describeSurvivors(formatReplicaNames(liveReplicas)),
       describeSurvivors(spellNumber(liveReplicas.length)),
     ),
     secondaryButton: createRestartButton(lastDeadReplica.replicaId),
   };
   // A removal is committed under the new configuration, whose majority may be one smaller.
-  const mayShrink = context.config.changeCounts !== "committed" && liveReplicas.length === countVotesToElect(total - 1);
+  const mayShrink =
+    context.config.changeCounts !== "committed" && liveReplicas.length === countVotesToElect(voterCount - 1);
   if (leader !== undefined && mayShrink && group.requests.length === 0) {
     const question = `What if ${nameOf(lastDeadReplica.replicaId)} were removed?`;
     return {
@@ -302,14 +303,14 @@ function narrateLostMajority(
       subjectId: lastDeadReplica.replicaId,
       reason: `A majority is ${formatReplicaCount(majority)}.`,
       question,
-      step: createRemoveButton(lastDeadReplica.replicaId),
+      button: createRemoveButton(lastDeadReplica.replicaId),
     };
   }
   return {
     ...baseStory,
     reason: "That is too few to elect a leader or change the membership.",
     question: "What if the others never come back?",
-    step: createForceClusterButton(survivor.replicaId),
+    button: createForceClusterButton(survivor.replicaId),
     note: "Writes that only the others had will be lost.",
   };
 }
@@ -324,7 +325,7 @@ function narrateDisjointLeaders(
   );
   return {
     explainedFailures: "someFailures",
-    sentence: pickFittingHeadline(
+    headline: pickFittingHeadline(
       `${formatReplicaNames(leaders)} are leaders at the same time.`,
       "There are several leaders at the same time.",
     ),
@@ -339,9 +340,9 @@ function narrateDisjointLeaders(
 }
 
 function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame): Story | undefined {
-  const { facts, health } = context;
+  const { state, health } = context;
   const [request] = group.requests;
-  const leaders = findLeaders(facts.replicas);
+  const leaders = findLeaders(state.replicas);
   const [leader] = leaders;
   const decidingReplicas = leader === undefined ? health.liveReplicas : leaders;
   const areSettled =
@@ -356,11 +357,11 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
     const canAcknowledge = leader !== undefined && request === undefined && canAcknowledgeWrites(health, leader);
     return canAcknowledge ? undefined : narrateLostMajority(context, group, leader);
   }
-  const memberIds = facts.replicas.flatMap((replica) => (replica.membership === "removed" ? [] : [replica.replicaId]));
+  const memberIds = state.replicas.flatMap((replica) => (replica.membership === "removed" ? [] : [replica.replicaId]));
   if (leader === undefined || missingMajority === undefined) {
     return {
       explainedFailures: "writeOutage",
-      sentence:
+      headline:
         leader === undefined
           ? "There is no leader, and replicas disagree on membership."
           : "The replicas don't agree on the membership yet.",
@@ -375,7 +376,7 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
       : `only ${spellNumber(respondingCount)} ${respondingCount === 1 ? "responds" : "respond"}`;
   return {
     explainedFailures: "writeOutage",
-    sentence: `The leader ${nameOf(leader.replicaId)} cannot reach a majority.`,
+    headline: `The leader ${nameOf(leader.replicaId)} cannot reach a majority.`,
     reason: `It needs ${spellNumber(needed)} of ${spellNumber(voters.length)} members, but ${respondingText}.`,
     ...suggestRestoring(context, voters),
     ...offerCancel(group),
@@ -384,7 +385,7 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
 
 /** Returns undefined if no request is in progress and the replicas agree, or if another story takes priority. */
 export function narrateMembershipChange(context: StoryContext): Story | undefined {
-  const { membership } = context.facts;
+  const { membership } = context.state;
   if (membership === undefined) return undefined;
   const [request] = membership.requests;
   const restarts = request?.kind === "restarts" ? narrateRollingRestart(context, membership, request) : undefined;

@@ -25,9 +25,9 @@ import { describeWriteOutages } from "../writes/writeOutcomeText.ts";
 const ruleOn = (rule: keyof Rules) => ({ kind: "setRule", rule, on: true }) as const;
 
 /** The story for a removed replica that is still running and will never learn of its removal. */
-function narrateDisruptiveReplica({ facts, config, history }: StoryContext): Story | undefined {
+function narrateDisruptiveReplica({ state, config, history }: StoryContext): Story | undefined {
   const last = history.executedCommands.at(-1)?.command;
-  const disruptiveReplica = facts.replicas.find((replica) => {
+  const disruptiveReplica = state.replicas.find((replica) => {
     const isCampaigning = replica.role === "candidate" || replica.role === "preCandidate";
     return (
       replica.membership === "removed" &&
@@ -37,20 +37,20 @@ function narrateDisruptiveReplica({ facts, config, history }: StoryContext): Sto
   });
   if (disruptiveReplica === undefined || !electsLeader(config)) return undefined;
   const { replicaId: subjectId } = disruptiveReplica;
-  const sentence = `${nameOf(subjectId)} doesn't know that it was removed.`;
+  const headline = `${nameOf(subjectId)} doesn't know that it was removed.`;
   return config.rules.preVote || config.rules.checkQuorum
     ? {
-        sentence,
+        headline,
         reason: "It keeps requesting votes. Replicas that have a leader ignore it.",
         question: "What will stop it?",
-        step: createKillButton(subjectId),
+        button: createKillButton(subjectId),
       }
     : {
         explainedFailures: "writeOutage",
-        sentence,
+        headline,
         reason: "It keeps requesting votes, which forces the leader to step down each time.",
         question: "What if the members ignored it?",
-        step: createCommandButton("Ignore its vote requests", ruleOn("checkQuorum"), ruleOn("preVote")),
+        button: createCommandButton("Ignore its vote requests", ruleOn("checkQuorum"), ruleOn("preVote")),
       };
 }
 
@@ -64,51 +64,51 @@ function narrateRejectedChange(
   const reason = `The change needed ${spellNumber(needed)} of ${spellNumber(voters)} replicas, but only ${spellNumber(answering)} responded.`;
   if (joining.length === 1 && leaving.length === 0) {
     return {
-      sentence: `${formatNames(joining)} cannot vote yet.`,
+      headline: `${formatNames(joining)} cannot vote yet.`,
       reason,
       question: "What if a new replica caught up first?",
-      step: createMembershipButton("Add it as a learner", ruleOn("learnersFirst"), { kind: "addReplica" }),
+      button: createMembershipButton("Add it as a learner", ruleOn("learnersFirst"), { kind: "addReplica" }),
     };
   }
   const [deadReplica] = deadReplicas;
   return {
-    sentence: "The leader rejected the membership change.",
+    headline: "The leader rejected the membership change.",
     reason,
     ...(deadReplica === undefined
       ? { note: "The membership is unchanged." }
-      : { question: "What if more replicas responded?", step: createRestartButton(deadReplica.replicaId) }),
+      : { question: "What if more replicas responded?", button: createRestartButton(deadReplica.replicaId) }),
   };
 }
 
 function suggestNextFault(
-  { facts, health }: StoryContext,
+  { state, health }: StoryContext,
   { leaving }: Pick<MembershipRequest, "leaving">,
 ): StorySuggestion {
-  const stoppedLeaver = facts.replicas.find(({ replicaId, alive }) => leaving.includes(replicaId) && !alive);
+  const stoppedLeaver = state.replicas.find(({ replicaId, alive }) => leaving.includes(replicaId) && !alive);
   if (stoppedLeaver !== undefined && health.leaders.length > 0) {
     const { replicaId: subjectId } = stoppedLeaver;
     return {
       subjectId,
       question: `What if someone restarts ${nameOf(subjectId)}?`,
-      step: createRestartButton(subjectId),
+      button: createRestartButton(subjectId),
     };
   }
   const victim = health.leaders[0] ?? health.liveReplicas[0];
-  return victim === undefined ? {} : { question: "What if one dies now?", step: createKillButton(victim.replicaId) };
+  return victim === undefined ? {} : { question: "What if one dies now?", button: createKillButton(victim.replicaId) };
 }
 
 function narrateCompletedChange(context: StoryContext, request: MembershipRequest): Story {
   const { health, config, history } = context;
-  const { total } = health;
+  const { voterCount } = health;
   const { joining, leaving } = request;
   const tolerableFailuresOf = (voters: number) => voters - countRequiredReplicas(config, voters);
-  const quorumText = describeRequiredReplicas(config, total);
+  const quorumText = describeRequiredReplicas(config, voterCount);
   const next = suggestNextFault(context, request);
   const lastCommand = history.executedCommands.findLast(({ command }) => command.kind !== "transfer")?.command;
   if (lastCommand?.kind === "replaceReplica" && leaving.includes(lastCommand.replicaId)) {
     const reason = `A new replica has replaced ${nameOf(lastCommand.replicaId)} and has all the data.`;
     return {
-      sentence: `With ${formatReplicaCount(total)}, the cluster ${describeTolerableFailures(tolerableFailuresOf(total))}.`,
+      headline: `With ${formatReplicaCount(voterCount)}, the cluster ${describeTolerableFailures(tolerableFailuresOf(voterCount))}.`,
       reason,
       ...next,
     };
@@ -121,29 +121,29 @@ function narrateCompletedChange(context: StoryContext, request: MembershipReques
   const addsNoTolerance =
     joining.length === 1 &&
     leaving.length === 0 &&
-    total > 1 &&
-    tolerableFailuresOf(total) === tolerableFailuresOf(total - 1);
-  const noGainText = addsNoTolerance ? ` That is the same as with ${formatReplicaCount(total - 1)}.` : "";
+    voterCount > 1 &&
+    tolerableFailuresOf(voterCount) === tolerableFailuresOf(voterCount - 1);
+  const noGainText = addsNoTolerance ? ` That is the same as with ${formatReplicaCount(voterCount - 1)}.` : "";
   return {
-    sentence: pickFittingHeadline(`${subject}. ${quorumText}`, quorumText),
-    reason: `The cluster ${describeTolerableFailures(tolerableFailuresOf(total))}.${noGainText}`,
+    headline: pickFittingHeadline(`${subject}. ${quorumText}`, quorumText),
+    reason: `The cluster ${describeTolerableFailures(tolerableFailuresOf(voterCount))}.${noGainText}`,
     ...next,
   };
 }
 
 /** Says what clients saw of the rolling restart that finished with the event `end`. */
 function narrateCompletedRestart(context: StoryContext, end: ClusterEvent): Story {
-  const { history, health, config, losses, facts } = context;
+  const { history, health, config, losses, state } = context;
   const start = history.events.findLast(
     ({ fact, sequence }) =>
       sequence < end.sequence &&
       (fact.kind === "orderEnded" || (fact.kind === "commandDone" && fact.command.kind === "restartAll")),
   );
-  const outages = facts.requests && describeWriteOutages(facts.requests, start?.at ?? end.at, end.at);
+  const outages = state.requests && describeWriteOutages(state.requests, start?.at ?? end.at, end.at);
   const needsAll =
-    config.metadata?.voters === undefined && countRequiredReplicas(config, health.total) === health.total;
+    config.metadata?.voters === undefined && countRequiredReplicas(config, health.voterCount) === health.voterCount;
   return {
-    sentence: `The rolling restart is complete.${losses.total === 0 ? " Nothing was lost." : ""}`,
+    headline: `The rolling restart is complete.${losses.total === 0 ? " Nothing was lost." : ""}`,
     reason: [outages, needsAll ? "Writes need every replica." : ""].join(" ").trim(),
     ...suggestNextFault(context, { leaving: [] }),
   };
@@ -156,12 +156,12 @@ export function narrateMembershipOutcome(
   context: StoryContext,
   narrateChange = narrateCompletedChange,
 ): Story | undefined {
-  const { facts, history, health, losses, config } = context;
-  if (facts.membership?.requests.length !== 0 || losses.doomed > 0 || findRecentLoss(history) !== undefined)
+  const { state, history, health, losses, config } = context;
+  if (state.membership?.requests.length !== 0 || losses.doomed > 0 || findRecentLoss(history) !== undefined)
     return undefined;
   const isHealthy =
-    facts.disconnectedLinks.length === 0 &&
-    health.facts.replicas.every((replica) => canVote(replica) && !replica.conditions.refusesWrites);
+    state.disconnectedLinks.length === 0 &&
+    health.inputs.replicas.every((replica) => canVote(replica) && !replica.conditions.refusesWrites);
   const disruptionStory = isHealthy ? narrateDisruptiveReplica(context) : undefined;
   if (disruptionStory !== undefined) return disruptionStory;
   const end = history.events.findLast(({ fact }) => fact.kind === "orderEnded");
@@ -170,6 +170,6 @@ export function narrateMembershipOutcome(
   const { order, how } = end.fact;
   if (hasLeader(config) && health.leaders.length !== 1) return undefined;
   if (how === "refused" && order.kind === "members") return narrateRejectedChange(context, order);
-  if (how !== "done" || !isHealthy || facts.extent.scriptEnd !== undefined) return undefined;
+  if (how !== "done" || !isHealthy || state.extent.scriptEnd !== undefined) return undefined;
   return order.kind === "members" ? narrateChange(context, order) : narrateCompletedRestart(context, end);
 }

@@ -12,7 +12,7 @@ const HEALTHY_ANSWER_FRACTION = 0.9;
 
 const NO_LIMIT = "A search takes no time in this run, so a healthy replica can answer any number of searches.";
 
-export interface OverloadNarration extends Pick<Story, "sentence" | "reason" | "note"> {
+export interface OverloadNarration extends Pick<Story, "headline" | "reason" | "note"> {
   readonly phase: "idle" | "unlimited" | "calm" | "outage" | "failing" | "recovered";
 }
 
@@ -70,7 +70,7 @@ function narrateFailure(load: RecentLoad, restartedIds: readonly ReplicaId[] | u
   const isMetastable = load.abandonedCount > 0 && load.requests <= load.capacity && load.attempts > load.capacity;
   return {
     phase: "failing",
-    sentence: `${restartedIds === undefined ? "Every replica is up" : describeReplicas(restartedIds, "back")}, but ${amount} searches fail.`,
+    headline: `${restartedIds === undefined ? "Every replica is up" : describeReplicas(restartedIds, "back")}, but ${amount} searches fail.`,
     reason: explainLoad(load) ?? "In the last few seconds, clients sent more searches than were answered in time.",
     ...(isMetastable && { note: "An overload that sustains itself is called a metastable failure." }),
   };
@@ -91,7 +91,7 @@ export function narrateOverload(
   if (stoppedIds.length > 0 && history.samples.length > 0) {
     return {
       phase: isLimited ? "outage" : "unlimited",
-      sentence: `${describeOutage(stoppedIds, pausedIds)}${isFailing ? ", and searches are failing" : ""}.`,
+      headline: `${describeOutage(stoppedIds, pausedIds)}${isFailing ? ", and searches are failing" : ""}.`,
       reason:
         isLimited || load.capacity === 0
           ? (explainLoad(load) ?? "The cluster has less capacity for the same load.")
@@ -101,13 +101,13 @@ export function narrateOverload(
   if (load.requests === 0)
     return {
       phase: "idle",
-      sentence: "There is no load to show.",
+      headline: "There is no load to show.",
       reason: "No recent reads or searches have been measured.",
     };
   if (!isLimited && load.abandonedCount === 0)
     return {
       phase: "unlimited",
-      sentence: isFailing ? "Searches fail, but not because of the load." : "This cluster has no capacity limit.",
+      headline: isFailing ? "Searches fail, but not because of the load." : "This cluster has no capacity limit.",
       reason: NO_LIMIT,
     };
   const restartedIds = history.samples.findLast((sample) => sample.stopped.length > 0)?.stopped;
@@ -115,8 +115,8 @@ export function narrateOverload(
   const reason =
     explainLoad(load) ?? "The load is within capacity, so searches are answered before their clients give up.";
   return restartedIds === undefined
-    ? { phase: "calm", sentence: "The replicas keep up with the load.", reason }
-    : { phase: "recovered", sentence: `${describeReplicas(restartedIds, "back")}, and searches succeed.`, reason };
+    ? { phase: "calm", headline: "The replicas keep up with the load.", reason }
+    : { phase: "recovered", headline: `${describeReplicas(restartedIds, "back")}, and searches succeed.`, reason };
 }
 
 /** Warns while `maxOpen` sheds load, because the chart then understates the demand. */

@@ -24,7 +24,7 @@ export function hasBacklog(context: StoryContext, replica: ReplicaSummary): bool
 /** The event number of the newest acknowledged product in a slow replica's backlog, which stays stale the longest. */
 export function findBackloggedWrite(context: StoryContext, replica: ReplicaSummary): number | undefined {
   if (!isSlow(replica) || !hasBacklog(context, replica)) return undefined;
-  const appliedUntil = context.facts.virtualNow - replica.lag;
+  const appliedUntil = context.state.virtualNow - replica.lag;
   return context.history.events.findLast(
     ({ at, fact }) =>
       fact.kind === "writeAcknowledged" &&
@@ -36,21 +36,21 @@ export function findBackloggedWrite(context: StoryContext, replica: ReplicaSumma
 
 /** The story after the user has restored the speed of a replica that had fallen behind. */
 export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
-  const { history, health, facts } = context;
+  const { history, health, state } = context;
   const lastCommand = history.executedCommands.at(-1);
   if (lastCommand?.command.kind !== "slow" || !lastCommand.isByUser) return undefined;
   const { replicaId } = lastCommand.command;
   const replica = health.liveReplicas.find((candidate) => candidate.replicaId === replicaId);
-  const elapsed = facts.virtualNow - lastCommand.event.at;
+  const elapsed = state.virtualNow - lastCommand.event.at;
   if (replica === undefined || isSlow(replica) || elapsed > CAUGHT_UP_STORY_TIME) return undefined;
-  const lag = facts.lanes.samples.findLast(({ at }) => at < lastCommand.event.at)?.lag[slotOf(replicaId)] ?? 0;
+  const lag = state.lanes.samples.findLast(({ at }) => at < lastCommand.event.at)?.lag[slotOf(replicaId)] ?? 0;
   if (lag < NOTICEABLE_LAG) return undefined;
   const replicaName = nameOf(replicaId);
   const reason = `${replicaName} was about ${formatDuration(micros(lag))} behind when its speed was restored.`;
   if (hasBacklog(context, replica)) {
     return {
       subjectId: replicaId,
-      sentence: `${replicaName} is at normal speed ${elapsed < MAX_CATCH_UP_TIME ? "and catching up" : "but still behind"}.`,
+      headline: `${replicaName} is at normal speed ${elapsed < MAX_CATCH_UP_TIME ? "and catching up" : "but still behind"}.`,
       reason,
       ...suggestWaiting(context, "How long does catching up take?", "Watch its queue."),
     };
@@ -58,9 +58,9 @@ export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
   const target = (health.leaders[0] ?? replica).replicaId;
   return {
     subjectId: replicaId,
-    sentence: `${replicaName} is at normal speed and has caught up.`,
+    headline: `${replicaName} is at normal speed and has caught up.`,
     reason,
     question: "What if the network fails instead?",
-    step: createIsolateButton(target, facts.clients),
+    button: createIsolateButton(target, state.clients),
   };
 }

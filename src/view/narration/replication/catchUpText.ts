@@ -1,7 +1,7 @@
 /** Says whether followers have caught up with the leader. The usual lag of a write in flight does not count. */
 
 import { type Micros, seconds, timeBetween } from "../../../base/units.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import type { StoryContext } from "../storyContext.ts";
 import { formatReplicaNames, isOrAre } from "../storyPhrases.ts";
@@ -32,8 +32,8 @@ export function describeRestartedFollower(
   follower: ReplicaSummary,
   restartedAt: Micros,
 ): string {
-  const replicaName = shownName(follower.replicaId);
-  const uptime = timeBetween(restartedAt, context.facts.virtualNow);
+  const replicaName = displayName(follower.replicaId);
+  const uptime = timeBetween(restartedAt, context.state.virtualNow);
   const isBehind = (follower.lagEntries > 0 && follower.lag >= uptime) || isLagging(context, leader, follower);
   if (!isBehind) return `${replicaName} is back and has caught up.`;
   return uptime < MAX_CATCH_UP_TIME

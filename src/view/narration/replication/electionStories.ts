@@ -19,38 +19,38 @@ function canElect(health: ClusterHealth): boolean {
 }
 
 /** The beginning of a sentence, such as "A leader needs two of three votes". */
-function describeVotesNeeded({ majority, total }: ClusterHealth): string {
-  return `A leader needs ${spellNumber(majority)} of ${spellNumber(total)} votes`;
+function describeVotesNeeded({ majority, voterCount }: ClusterHealth): string {
+  return `A leader needs ${spellNumber(majority)} of ${spellNumber(voterCount)} votes`;
 }
 
-function explainBlockedElection(context: StoryContext): Pick<Story, "sentence" | "reason"> {
+function explainBlockedElection(context: StoryContext): Pick<Story, "headline" | "reason"> {
   const { health } = context;
-  const { liveReplicas, deadReplicas, total } = health;
-  if (total === 1) {
+  const { liveReplicas, deadReplicas, voterCount } = health;
+  if (voterCount === 1) {
     return {
-      sentence: "Writes have stopped: the only replica cannot lead.",
+      headline: "Writes have stopped: the only replica cannot lead.",
       reason: "It is either paused, or corrupted with no replica to repair it.",
     };
   }
   const votesNeededText = describeVotesNeeded(health);
   if (!hasElectionQuorum(health, liveReplicas)) {
     return {
-      sentence: `Writes have stopped: ${spellNumber(deadReplicas.length)} of ${spellNumber(total)} replicas ${isOrAre(deadReplicas)} down.`,
+      headline: `Writes have stopped: ${spellNumber(deadReplicas.length)} of ${spellNumber(voterCount)} replicas ${isOrAre(deadReplicas)} down.`,
       reason: `${votesNeededText}, but only ${formatReplicaCount(liveReplicas.length)} ${isOrAre(liveReplicas)} left.`,
     };
   }
   const voters = liveReplicas.filter(canVote);
   if (!hasElectionQuorum(health, voters)) {
-    const silentReplicas = health.facts.replicas.filter((replica) => !voters.includes(replica));
+    const silentReplicas = health.inputs.replicas.filter((replica) => !voters.includes(replica));
     return {
-      sentence: pickFittingHeadline(
+      headline: pickFittingHeadline(
         `Writes have stopped: ${formatReplicaNames(silentReplicas)} cannot vote.`,
         `Writes have stopped: ${spellNumber(silentReplicas.length)} replicas cannot vote.`,
       ),
       reason: `${votesNeededText}. Replicas that are down, paused or corrupted cannot vote.`,
     };
   }
-  return { sentence: "Writes have stopped: no side has a majority.", reason: `${votesNeededText}, all on one side.` };
+  return { headline: "Writes have stopped: no side has a majority.", reason: `${votesNeededText}, all on one side.` };
 }
 
 export function describeCandidates({ health }: StoryContext): string {
@@ -62,30 +62,30 @@ export function describeCandidates({ health }: StoryContext): string {
     return `${formatReplicaNames(rivalCandidates)} are competing for votes. The vote may be split.`;
   if (leadingCandidate.role === "preCandidate")
     return `${formatReplicaNames([leadingCandidate])} is checking whether it could win (pre-vote).`;
-  return `${formatReplicaNames([leadingCandidate])} is a candidate and needs ${spellNumber(health.majority)} of ${spellNumber(health.total)} votes.`;
+  return `${formatReplicaNames([leadingCandidate])} is a candidate and needs ${spellNumber(health.majority)} of ${spellNumber(health.voterCount)} votes.`;
 }
 
 function narrateElection(context: StoryContext): Story {
   const { deadReplicas } = context.health;
   const isFirst = !context.history.events.some(({ fact }) => fact.kind === "becameLeader") && deadReplicas.length === 0;
-  if (context.health.total === 1) {
+  if (context.health.voterCount === 1) {
     return {
-      sentence: "The only replica is about to become leader.",
+      headline: "The only replica is about to become leader.",
       reason: "Writes must wait until then.",
       ...suggestWaiting(context, "Does it need any other votes?", "Watch the election."),
     };
   }
-  const formerLeaderId = context.facts.lanes.leaderships.at(-1)?.replicaId;
+  const formerLeaderId = context.state.lanes.leaderships.at(-1)?.replicaId;
   const isRemoved =
     formerLeaderId !== undefined &&
-    context.health.facts.replicas.every((replica) => replica.replicaId !== formerLeaderId);
+    context.health.inputs.replicas.every((replica) => replica.replicaId !== formerLeaderId);
   const reelection = isRemoved
     ? `The leader ${nameOf(formerLeaderId)} was removed. The followers hold an election.`
     : "The replicas are electing a new leader.";
   const splitVotes = explainSplitVotes(context);
   const electionText = isFirst ? "The replicas are electing their first leader." : reelection;
   return {
-    sentence:
+    headline:
       deadReplicas.length === 0
         ? electionText
         : pickFittingHeadline(
@@ -94,7 +94,7 @@ function narrateElection(context: StoryContext): Story {
           ),
     ...(explainSlowVotes(context) ?? {
       reason: describeCandidates(context),
-      ...(splitVotes?.step
+      ...(splitVotes?.button
         ? {}
         : suggestWaiting(context, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote.")),
       ...splitVotes,
@@ -108,7 +108,7 @@ function suggestPromotion({ liveReplicas }: ClusterHealth): StorySuggestion {
   if (replicaId === undefined) return { note: "Only a leader can repair them, but none is healthy enough to lead." };
   return {
     question: "How can writes resume?",
-    step: createCommandButton(`Force-promote ${nameOf(replicaId)}`, { kind: "promote", replicaId }),
+    button: createCommandButton(`Force-promote ${nameOf(replicaId)}`, { kind: "promote", replicaId }),
     note: "Only a leader can repair the others. Any writes it is missing will be lost.",
   };
 }
@@ -116,11 +116,11 @@ function suggestPromotion({ liveReplicas }: ClusterHealth): StorySuggestion {
 /** Explains why there is no leader and how to restore writes. */
 export function narrateMissingLeader(context: StoryContext): Story {
   const { health } = context;
-  if (health.liveReplicas.length === 0) return narrateAllDown(context.facts, health.total);
+  if (health.liveReplicas.length === 0) return narrateAllDown(context.state, health.voterCount);
   if (canElect(health)) return narrateElection(context);
-  const { sentence, reason } = explainBlockedElection(context);
+  const { headline, reason } = explainBlockedElection(context);
   return {
-    sentence,
+    headline,
     reason,
     ...(suggestFix(health, canElect) ?? suggestPromotion(health)),
   };

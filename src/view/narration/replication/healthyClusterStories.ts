@@ -35,47 +35,47 @@ import { explainTermJump } from "./termJumpStory.ts";
 
 /** Offers to isolate the leader, and notes which clients would be isolated with it. */
 export function suggestIsolatingLeader(
-  { facts }: StoryContext,
+  { state }: StoryContext,
   { replicaId }: ReplicaSummary,
   question: string,
 ): StorySuggestion {
-  const clientsToIsolate = getClientsToIsolate(replicaId, facts.clients);
+  const clientsToIsolate = getClientsToIsolate(replicaId, state.clients);
   return {
     subjectId: replicaId,
     question,
-    step: createIsolateButton(replicaId, facts.clients),
+    button: createIsolateButton(replicaId, state.clients),
     ...(clientsToIsolate.length === 0
       ? {}
-      : { note: `${formatClientsByReplica(clientsToIsolate, facts.clients)} will be isolated with it.` }),
+      : { note: `${formatClientsByReplica(clientsToIsolate, state.clients)} will be isolated with it.` }),
   };
 }
 
 /** The story while random faults or a script are driving the run. Undefined if neither is. */
-export function narrateAutomaticFaults({ facts }: StoryContext, sentence: string): Story | undefined {
-  if (facts.randomFaults !== undefined) {
+export function narrateAutomaticFaults({ state }: StoryContext, headline: string): Story | undefined {
+  if (state.randomFaults !== undefined) {
     return {
-      sentence: "Random faults are being injected.",
+      headline: "Random faults are being injected.",
       reason: "Each fault is repaired after a while.",
       question: "Does the cluster recover when they stop?",
-      step: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
+      button: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
     };
   }
-  if (facts.extent.scriptEnd === undefined) return undefined;
+  if (state.extent.scriptEnd === undefined) return undefined;
   return {
-    sentence,
+    headline,
     reason: "A script is running, with more events to come.",
     question: "What if the script stopped?",
-    step: { label: "Stop scripted events", action: { kind: "endScript" } },
+    button: { label: "Stop scripted events", action: { kind: "endScript" } },
   };
 }
 
 /** The story while clients use two incompatible embedding models. */
-export function narrateMixedEmbeddings({ facts }: StoryContext): Story | undefined {
-  const { embedding, clients } = facts;
+export function narrateMixedEmbeddings({ state }: StoryContext): Story | undefined {
+  const { embedding, clients } = state;
   if (embedding === undefined) return undefined;
   if (embedding.remainingItems > 0) {
     return {
-      sentence: "The products are being re-embedded one by one.",
+      headline: "The products are being re-embedded one by one.",
       reason: "Old and new embeddings cannot be compared, so a search may miss products.",
       note: "Wait for re-embedding to finish.",
     };
@@ -83,10 +83,10 @@ export function narrateMixedEmbeddings({ facts }: StoryContext): Story | undefin
   const first = clients.map(({ clientId }) => clientId).filter((id) => !embedding.secondModelClients.includes(id));
   if (first.length === 0) return undefined;
   return {
-    sentence: "The clients use two different embedding models.",
+    headline: "The clients use two different embedding models.",
     reason: "Their embeddings cannot be compared, so a search may miss products.",
     question: "What if they all used the new model?",
-    step: createRealTimeButton("Upgrade all clients", { kind: "reembed", clients: first, perSecond: 20 }),
+    button: createRealTimeButton("Upgrade all clients", { kind: "reembed", clients: first, perSecond: 20 }),
   };
 }
 
@@ -97,12 +97,12 @@ function nameRegion(name: string): string {
 
 /** Names the region that writes wait for, and offers to isolate it. */
 function narrateRegions(
-  { run, config, facts, history }: StoryContext,
+  { run, config, state, history }: StoryContext,
   { replicaId }: ReplicaSummary,
 ): Story | undefined {
   const regionOf = (id: number | undefined) =>
     config.regions.find(({ replicas }) => replicas.some((replica) => replica === id));
-  const last = votersByDistance(run, replicaId, facts.membership?.members.voters)[replicasToAcknowledge(config) - 1];
+  const last = votersByDistance(run, replicaId, state.membership?.members.voters)[replicasToAcknowledge(config) - 1];
   const [leaderRegion, awaitedRegion] = [regionOf(replicaId), regionOf(last)];
   if (
     replicasToAcknowledge(config) < 2 ||
@@ -116,7 +116,7 @@ function narrateRegions(
   const isNear = awaitedRegion === leaderRegion;
   const roundTripText = formatLatency(roundTrip(run.network, replicaId, last));
   return {
-    sentence: isNear
+    headline: isNear
       ? pickFittingHeadline(
           `${replicaName} is the leader in ${nameRegion(leaderRegion.name)}. Its quorum is nearby.`,
           `${replicaName} is the leader. Its quorum is nearby.`,
@@ -129,16 +129,16 @@ function narrateRegions(
       ? capitalize(`${formatReplicaCount(replicasToAcknowledge(config))} are enough, and they are in one region.`)
       : `${replicaName} needs a replica outside its own region to reach a quorum.`,
     question: "What if that region is isolated?",
-    step: createIsolateRegionButton(awaitedRegion, facts.clients),
+    button: createIsolateRegionButton(awaitedRegion, state.clients),
   };
 }
 
 function narrateSingleReplica({ replicaId }: ReplicaSummary): Story {
   return {
-    sentence: "One replica holds all the data.",
+    headline: "One replica holds all the data.",
     reason: "Each write is stored on only one disk.",
     question: "What can clients do if it dies?",
-    step: createKillButton(replicaId),
+    button: createKillButton(replicaId),
   };
 }
 
@@ -146,21 +146,21 @@ function narrateSingleReplica({ replicaId }: ReplicaSummary): Story {
 function narrateAsynchronous(context: StoryContext, leader: ReplicaSummary): Story {
   const { losses, config } = context;
   const leaderName = nameOf(leader.replicaId);
-  const sentence = `${leaderName} now acknowledges writes immediately.`;
+  const headline = `${leaderName} now acknowledges writes immediately.`;
   if (losses.total > 0) {
     return {
-      sentence,
+      headline,
       reason: withLateLosses(
         `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`,
-        context.facts.requests,
+        context.state.requests,
         losses.total,
       ),
       question: "What if it waited for a majority?",
-      step: createMajorityQuorumButton(config),
+      button: createMajorityQuorumButton(config),
     };
   }
   return {
-    sentence,
+    headline,
     reason: "The followers get them later.",
     ...suggestIsolatingLeader(context, leader, "What if the network fails in between?"),
   };
@@ -170,11 +170,11 @@ function narrateSynchronous({ health, config, history }: StoryContext, leader: R
   const follower = health.liveReplicas.find((replica) => replica !== leader);
   const hasKilled = hasExecuted(history, ({ kind }) => kind === "crash");
   return {
-    sentence: `Every write waits for all ${formatReplicaCount(health.total)}.`,
+    headline: `Every write waits for all ${formatReplicaCount(health.voterCount)}.`,
     reason: "The slowest replica determines how long a client waits.",
     ...(hasKilled || follower === undefined
-      ? { question: "What if a majority were enough?", step: createMajorityQuorumButton(config) }
-      : { question: "What if one of them dies?", step: createKillButton(follower.replicaId) }),
+      ? { question: "What if a majority were enough?", button: createMajorityQuorumButton(config) }
+      : { question: "What if one of them dies?", button: createKillButton(follower.replicaId) }),
   };
 }
 
@@ -187,25 +187,25 @@ function suggestExperiment(context: StoryContext, leader: ReplicaSummary): Story
     return {
       reason: history.executedCommands.length === 0 ? "They run in this page. You can break them." : reason,
       question: "What is lost if one dies?",
-      step: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
+      button: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
     };
   }
   if (!hasExecuted(history, (command) => command.kind === "setMode" && command.mode === "asynchronous")) {
-    const step = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
-    return { subjectId: leader.replicaId, reason, question: "What if it didn't?", step };
+    const button = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
+    return { subjectId: leader.replicaId, reason, question: "What if it didn't?", button };
   }
   if (!hasExecuted(history, isPartitionCommand))
     return { reason, ...suggestIsolatingLeader(context, leader, `What if ${leaderName} is isolated?`) };
   return {
     reason: `Only ${leaderName} accepts writes. The followers copy its log.`,
     question: "What if every replica accepted writes?",
-    step: createLeaderlessButton(),
+    button: createLeaderlessButton(),
   };
 }
 
 /** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
 export function describeLastChange(context: StoryContext, leader: ReplicaSummary): string | undefined {
-  const { history, losses, config, facts, health } = context;
+  const { history, losses, config, state, health } = context;
   const lastCommand = history.executedCommands.at(-1);
   if (lastCommand === undefined) return undefined;
   const last = lastCommand.command;
@@ -216,7 +216,7 @@ export function describeLastChange(context: StoryContext, leader: ReplicaSummary
     const restartedReplica = health.liveReplicas.find(({ replicaId }) => replicaId === last.replicaId);
     if (restartedReplica !== leader)
       return restartedReplica && describeRestartedFollower(context, leader, restartedReplica, lastCommand.event.at);
-    const hasLed = facts.lanes.leaderships.some(
+    const hasLed = state.lanes.leaderships.some(
       (leadership) => leadership.replicaId === leader.replicaId && leadership.term < leader.term,
     );
     return `${nameOf(leader.replicaId)} is back and is the leader ${hasLed ? "again" : "now"}.`;
@@ -225,27 +225,27 @@ export function describeLastChange(context: StoryContext, leader: ReplicaSummary
 }
 
 /** Suggests the mode that the user has yet to try, in words that do not depend on the rest of the story. */
-function suggestOtherMode({ config, facts }: StoryContext): StorySuggestion {
+function suggestOtherMode({ config, state }: StoryContext): StorySuggestion {
   if (acknowledgesAtOnce(config))
-    return { question: "What if writes waited for a majority?", step: createMajorityQuorumButton(config) };
-  if (facts.modes?.some(({ mode }) => mode === "asynchronous"))
-    return { question: "What if every replica accepted writes?", step: createLeaderlessButton() };
-  const step = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
-  return { question: "What if writes waited for no follower?", step };
+    return { question: "What if writes waited for a majority?", button: createMajorityQuorumButton(config) };
+  if (state.modeResults?.some(({ mode }) => mode === "asynchronous"))
+    return { question: "What if every replica accepted writes?", button: createLeaderlessButton() };
+  const button = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
+  return { question: "What if writes waited for no follower?", button };
 }
 
 /** Sums up a fault that has just ended, or says which earlier mode lost the writes that the counters show. */
-function narrateOutcome(context: StoryContext, leader: ReplicaSummary, sentence: string): Story | undefined {
-  const { facts, losses, config } = context;
+function narrateOutcome(context: StoryContext, leader: ReplicaSummary, headline: string): Story | undefined {
+  const { state, losses, config } = context;
   const modeComparison = compareModesAfterRepair(context);
   if (modeComparison !== undefined) return { ...modeComparison, ...suggestOtherMode(context) };
   const tryIsolating = suggestIsolatingLeader(context, leader, `What if ${nameOf(leader.replicaId)} is isolated?`);
-  const earlierComparison = attributeLosses(facts, "lost") === undefined ? undefined : compareModes(facts);
-  if (earlierComparison !== undefined) return { sentence, reason: earlierComparison.reason, ...tryIsolating };
+  const earlierComparison = attributeLosses(state, "lost") === undefined ? undefined : compareModes(state);
+  if (earlierComparison !== undefined) return { headline, reason: earlierComparison.reason, ...tryIsolating };
   const reason = explainTermJump(context);
   if (reason === undefined) return undefined;
   return {
-    sentence,
+    headline,
     reason,
     ...(acknowledgesAtOnce(config) && losses.total === 0 ? tryIsolating : suggestOtherMode(context)),
   };
@@ -254,20 +254,20 @@ function narrateOutcome(context: StoryContext, leader: ReplicaSummary, sentence:
 /** The story when there is a leader and every replica is participating. */
 export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSummary): Story {
   const { health, config, losses } = context;
-  const { total } = health;
-  if (total === 1) return narrateSingleReplica(leader);
-  const sentence =
+  const { voterCount } = health;
+  if (voterCount === 1) return narrateSingleReplica(leader);
+  const headline =
     describeLastChange(context, leader) ??
     describeLaggingFollowers(context, leader) ??
-    capitalize(`${formatReplicaCount(total)} hold the same vectors.`);
+    capitalize(`${formatReplicaCount(voterCount)} hold the same vectors.`);
   const specialStory =
-    narrateAutomaticFaults(context, sentence) ??
+    narrateAutomaticFaults(context, headline) ??
     narrateMixedEmbeddings(context) ??
     narrateLastFault(context, leader) ??
-    narrateOutcome(context, leader, sentence) ??
+    narrateOutcome(context, leader, headline) ??
     (losses.total === 0 ? narrateRegions(context, leader) : undefined);
   if (specialStory !== undefined) return specialStory;
   if (acknowledgesAtOnce(config)) return narrateAsynchronous(context, leader);
-  if (replicasToAcknowledge(config) === total && total > 2) return narrateSynchronous(context, leader);
-  return { sentence, ...suggestExperiment(context, leader) };
+  if (replicasToAcknowledge(config) === voterCount && voterCount > 2) return narrateSynchronous(context, leader);
+  return { headline, ...suggestExperiment(context, leader) };
 }

@@ -1,7 +1,7 @@
 /** Chooses the highest-priority story for a leader-based cluster. */
 
 import type { ReplicaId } from "../../../base/ids.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { narrateBulkDelete, narrateRestore } from "../backups/backupText.ts";
 import {
@@ -30,10 +30,10 @@ import { narrateMissingLeader } from "./electionStories.ts";
 import { narrateHealthyCluster } from "./healthyClusterStories.ts";
 
 function narrateLeadershipTransfer(context: StoryContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
-  const [from, next] = [shownName(replicaId), shownName(to)];
+  const [from, next] = [displayName(replicaId), displayName(to)];
   return {
     explainedFailures: "writeOutage",
-    sentence: `Writes wait while ${from} transfers leadership to ${next}.`,
+    headline: `Writes wait while ${from} transfers leadership to ${next}.`,
     reason: `${next} must catch up with ${from} and then win an election.`,
     ...suggestWaiting(context, "How long does that take?", "Watch the transfer."),
   };

@@ -16,11 +16,11 @@ const MIN_USEFUL_SPREAD = 1.1;
 export function explainSplitVotes({
   health,
   history,
-  facts,
+  state,
   config,
 }: StoryContext): (StorySuggestion & Pick<Story, "reason">) | undefined {
   const failedTerm = Math.max(...health.candidates.map(({ role, term }) => (role === "candidate" ? term - 1 : term)));
-  const leaderTerms = facts.lanes.leaderships.flatMap(({ from, term }) => (from <= facts.virtualNow ? term : []));
+  const leaderTerms = state.lanes.leaderships.flatMap(({ from, term }) => (from <= state.virtualNow ? term : []));
   const failures = failedTerm - Math.max(0, ...leaderTerms);
   const wasSplit = history.events.some(
     ({ fact }) =>
@@ -40,7 +40,7 @@ export function explainSplitVotes({
   return {
     reason: `${count} Every timeout is ${min === max ? "" : "about "}${formatDuration(min)}, so a tie can repeat.`,
     question: "What would break the tie?",
-    step: createCommandButton("Spread the timeouts", {
+    button: createCommandButton("Spread the timeouts", {
       kind: "setTimings",
       electionTimeout,
       heartbeatInterval: config.heartbeatInterval,

@@ -2,7 +2,7 @@
 
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import type { StoryContext } from "../storyContext.ts";
 import { formatReplicaCount, spellQuantity } from "../storyPhrases.ts";
@@ -18,23 +18,23 @@ export function explainTermJump(context: StoryContext): string | undefined {
 }
 
 /** An old leader adopts the term of the majority, which may have needed several elections. */
-function explainMissedElections({ facts }: StoryContext, { at }: ClusterEvent): string | undefined {
-  const overlappingLeaderships = facts.lanes.leaderships.filter(
+function explainMissedElections({ state }: StoryContext, { at }: ClusterEvent): string | undefined {
+  const overlappingLeaderships = state.lanes.leaderships.filter(
     ({ from, to }) => from <= at && (to === undefined || to > at),
   );
   const [previous, next] = [overlappingLeaderships[0], overlappingLeaderships.at(-1)];
   if (previous === undefined || next === undefined || next.term <= previous.term + 1) return undefined;
-  if (!facts.replicas.some(({ replicaId, term }) => replicaId === previous.replicaId && term === next.term))
+  if (!state.replicas.some(({ replicaId, term }) => replicaId === previous.replicaId && term === next.term))
     return undefined;
-  return `${shownName(previous.replicaId)} jumped from term ${previous.term} to ${next.term}, because it missed ${spellQuantity(next.term - previous.term, "election")}, each with a new term.`;
+  return `${displayName(previous.replicaId)} jumped from term ${previous.term} to ${next.term}, because it missed ${spellQuantity(next.term - previous.term, "election")}, each with a new term.`;
 }
 
 /** Replicas without a majority keep starting elections, and the others adopt their term. */
 function explainFailedElections(
-  { history, facts, health }: StoryContext,
+  { history, state, health }: StoryContext,
   { at, sequence }: ClusterEvent,
 ): string | undefined {
-  const { leaderships } = facts.lanes;
+  const { leaderships } = state.lanes;
   const formerTerm = leaderships.findLast(({ from }) => from <= at)?.term;
   if (formerTerm === undefined) return undefined;
   const firstAttempts = new Map<ReplicaId, number>();
@@ -52,7 +52,7 @@ function explainFailedElections(
     health.liveReplicas.some(({ term }) => term < highest)
   )
     return undefined;
-  const next = leaderships.find(({ from, term }) => term > formerTerm && from <= facts.virtualNow)?.term;
+  const next = leaderships.find(({ from, term }) => term > formerTerm && from <= state.virtualNow)?.term;
   const reachedTerm = next ?? Math.max(...health.liveReplicas.map(({ term }) => term));
   // The election in the last term may yet be won.
   const candidates = [...firstAttempts].flatMap(([id, term]) => (term < reachedTerm ? id : []));

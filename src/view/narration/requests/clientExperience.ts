@@ -5,7 +5,7 @@ import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { supports } from "../../../model/protocol/config/features.ts";
 import type { RequestsFrame } from "../../../model/protocol/requests/requests.ts";
 import { searchTime } from "../../../model/protocol/search/searchTime.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { suggestFix } from "../faults/suggestFix.ts";
@@ -30,22 +30,22 @@ function isOverloaded(
 }
 
 export function assessClientExperience(
-  { run, facts, health, history }: StoryContext,
+  { run, state, health, history }: StoryContext,
   requests: RequestsFrame,
 ): ClientExperience {
   return {
     run,
     requests,
-    now: facts.virtualNow,
+    now: state.virtualNow,
     changedAt: history.executedCommands.at(-1)?.event.at ?? ZERO,
     groups: [health],
     hosts: health.liveReplicas.filter(isResponsive).map((replica) => ({
       id: replica.replicaId,
-      name: shownName(replica.replicaId),
+      name: displayName(replica.replicaId),
       conditions: replica.conditions,
       isOverloaded: isOverloaded(run, replica),
     })),
-    recovery: suggestFix(health, (healthAfter) => findWritableReplicas(healthAfter, "now").length > 0)?.step,
+    recovery: suggestFix(health, (healthAfter) => findWritableReplicas(healthAfter, "now").length > 0)?.button,
     showQueuesButton: supports("overload", run) ? SHOW_QUEUES_BUTTON : undefined,
   };
 }

@@ -75,15 +75,15 @@ function narrateFailures({ run, recovery }: ClientExperience, failures: readonly
     recovery === undefined
       ? `They get no answer within ${formatDuration(run.workload.clientTimeout)}, are refused, or are skipped because too many are open.`
       : "Part of the cluster is unavailable, and a request that depends on it can time out.";
-  const step = cause?.step ?? recovery;
+  const button = cause?.step ?? recovery;
   return {
     explainedFailures: "allFailures",
-    sentence: `${total.length > 0 ? capitalize(kinds) : `Some ${kinds}`} are failing.`,
+    headline: `${total.length > 0 ? capitalize(kinds) : `Some ${kinds}`} are failing.`,
     reason: cause?.reason ?? symptom,
     ...(cause?.secondaryButton && { secondaryButton: cause.secondaryButton }),
-    ...(step === undefined
+    ...(button === undefined
       ? { note: "Try other settings, or undo the last change." }
-      : { question: "What restores service?", step }),
+      : { question: "What restores service?", button }),
   };
 }
 
@@ -100,12 +100,12 @@ export function putFailingClientsFirst(story: Story, experience: ClientExperienc
     story.backlogText !== undefined &&
     unexplainedFailures.every(({ isTotalOutage, cause }) => !isTotalOutage && cause?.isSlowHost)
   ) {
-    const sentence = pickFittingHeadline(`${story.backlogText} ${failureStory.sentence}`, failureStory.sentence);
-    return { ...story, explainedFailures: "allFailures", sentence, reason: failureStory.reason };
+    const headline = pickFittingHeadline(`${story.backlogText} ${failureStory.headline}`, failureStory.headline);
+    return { ...story, explainedFailures: "allFailures", headline, reason: failureStory.reason };
   }
   // The operation in progress may be what the clients suffer from.
   const { secondaryButton } = story;
   const canCancel =
-    secondaryButton?.action.kind === "give" && secondaryButton.action.commands[0].kind === "cancelOrder";
+    secondaryButton?.action.kind === "sendCommands" && secondaryButton.action.commands[0].kind === "cancelOrder";
   return { ...failureStory, ...(canCancel && { secondaryButton }) };
 }

@@ -63,10 +63,10 @@ function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly 
 }
 
 function findUnreachable({ run, groups, recovery: step }: CauseInputs, kind: RequestKind): FailureCause | undefined {
-  const metadata = groups[0]?.facts.metadata;
+  const metadata = groups[0]?.inputs.metadata;
   if (kind === "writes" && metadata !== undefined && metadata.group.leader === undefined)
     return { kind: "noQuorum", reason: "The replicas refuse them while the metadata has no leader.", step };
-  const servingGroups = groups.map((group) => ({ ...group.facts, replicas: findServingReplicas(group, kind) }));
+  const servingGroups = groups.map((group) => ({ ...group.inputs, replicas: findServingReplicas(group, kind) }));
   if (servingGroups.some(({ replicas }) => replicas.length === 0))
     return {
       kind: "noQuorum",
@@ -161,7 +161,7 @@ function findNetworkCause({ run: { network, workload }, hosts }: CauseInputs): F
   const links = [network.quality, ...network.overrides.map(({ quality }) => quality)];
   if (links.some(({ latency }) => meanLatency(latency) >= limit))
     return { kind: "bottleneck", reason: "The network is too slow for the clients' timeout.", step: undefined };
-  const distantHosts = hosts.filter(({ conditions }) => (conditions.distance ?? 0) >= limit);
+  const distantHosts = hosts.filter(({ conditions }) => (conditions.extraLatency ?? 0) >= limit);
   const label = `Bring ${distantHosts.length === 1 ? formatHosts(distantHosts) : "them"} back`;
   const distanceCause = createHostCause(
     distantHosts,

@@ -17,7 +17,7 @@ import { nameEarlierLossModes } from "../writes/modeResultText.ts";
 const MAX_WRITES_SINCE_REJECTION = 5;
 
 /** The story for a user's write that was sent to a follower and rejected. */
-export function narrateRejectedWrite({ history, facts }: StoryContext): Story | undefined {
+export function narrateRejectedWrite({ history, state }: StoryContext): Story | undefined {
   const { events } = history;
   const writeIndex = events.findLastIndex(({ fact }) => fact.kind === "commandDone" && fact.command.kind === "write");
   const eventsSinceWrite = events.slice(writeIndex);
@@ -35,15 +35,15 @@ export function narrateRejectedWrite({ history, facts }: StoryContext): Story | 
   if (clientEvents.filter(({ kind }) => kind === "writeAcknowledged").length > MAX_WRITES_SINCE_REJECTION)
     return undefined;
   const replicaName = nameOf(redirect.by);
-  const clientName = formatClientsByReplica([{ clientId: command.client }], facts.clients);
+  const clientName = formatClientsByReplica([{ clientId: command.client }], state.clients);
   return {
-    sentence: `${replicaName} rejected the write because it is not the leader.`,
+    headline: `${replicaName} rejected the write because it is not the leader.`,
     reason:
       redirect.to === undefined
         ? `It doesn't know who the leader is, so ${clientName} must try other replicas.`
         : `It redirected ${clientName} to ${nameOf(redirect.to)}.`,
     question: "What if every replica accepted writes?",
-    step: createLeaderlessButton(),
+    button: createLeaderlessButton(),
   };
 }
 
@@ -55,47 +55,47 @@ function describeLostHit({ name, fault }: UserSearchHit): readonly [sentence: st
 }
 
 /** The story for a lost write that affected the user's last search. `causeText` is appended to the reason. */
-export function narrateLossInSearch({ facts, history }: StoryContext, causeText?: string): Story | undefined {
-  const [search] = facts.searches;
+export function narrateLossInSearch({ state, history }: StoryContext, causeText?: string): Story | undefined {
+  const [search] = state.searches;
   if (search?.latency === undefined) return undefined;
-  const answeredAt = addTime(search.askedAt, search.latency);
+  const answeredAt = addTime(search.startedAt, search.latency);
   const lostHit = [...search.neighbours, ...search.missing].find(({ isLost }) => isLost === true);
   const last = history.executedCommands.at(-1);
   if (lostHit === undefined || (last !== undefined && last.event.at > answeredAt)) return undefined;
   const lossEvent = history.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === lostHit.id);
-  const [sentence, acknowledgedText] = describeLostHit(lostHit);
-  const mode = nameEarlierLossModes(facts);
+  const [headline, acknowledgedText] = describeLostHit(lostHit);
+  const mode = nameEarlierLossModes(state);
   return {
-    sentence,
+    headline,
     reason: `${acknowledgedText} was acknowledged${mode === undefined ? "" : ` in ${mode}`} and then lost.${causeText === undefined ? "" : ` ${causeText}`}`,
     ...(lossEvent === undefined ? { note: "It cannot be recovered." } : suggestExplainingLoss(lossEvent)),
   };
 }
 
 /** The story for a read-your-writes anomaly: a client's search missed its own acknowledged write. */
-export function narrateMissedOwnWrite({ facts, config, history, run }: StoryContext): Story | undefined {
-  const client = facts.clients.find(({ missedWrite }) => missedWrite !== undefined);
+export function narrateMissedOwnWrite({ state, config, history, run }: StoryContext): Story | undefined {
+  const client = state.clients.find(({ missedWrite }) => missedWrite !== undefined);
   if (client?.missedWrite === undefined) return undefined;
   const { deleted, id } = client.missedWrite;
   const lossEvent = history.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === id);
   const isLost = lossEvent !== undefined || !client.missedWrite.wasReplicaBehind;
   // Clients keep noticing what an earlier mode lost, which would look like a loss in the current mode.
-  if (isLost && nameEarlierLossModes(facts) !== undefined) return undefined;
-  const clientName = formatClientsByReplica([client], facts.clients);
+  if (isLost && nameEarlierLossModes(state) !== undefined) return undefined;
+  const clientName = formatClientsByReplica([client], state.clients);
   // Only the client's next answer ends this story, and an idle client gets none.
   const isIdle = run.workload.readsPerSecond + run.workload.searchesPerSecond === 0;
   const [findsOrFound, cannotOrCouldNot] = isIdle ? ["found", "could not"] : ["finds", "cannot"];
-  const sentence = deleted
+  const headline = deleted
     ? `${clientName} still ${findsOrFound} what it deleted.`
     : `${clientName} ${cannotOrCouldNot} find its own write.`;
   const explanation = MISSED_WRITE_EXPLAINERS[kindOfCluster(config)](client.missedWrite, config);
   // If the write is lost, do not suggest that a later search may find it.
   return lossEvent === undefined
-    ? { subjectId: client.homeReplica, sentence, ...explanation }
-    : { subjectId: client.homeReplica, sentence, reason: explanation.reason, ...suggestExplainingLoss(lossEvent) };
+    ? { subjectId: client.homeReplica, headline, ...explanation }
+    : { subjectId: client.homeReplica, headline, reason: explanation.reason, ...suggestExplainingLoss(lossEvent) };
 }
 
-type MissedWriteExplainer = (missedWrite: MissedWrite, config: ClusterConfig) => Omit<Story, "sentence">;
+type MissedWriteExplainer = (missedWrite: MissedWrite, config: ClusterConfig) => Omit<Story, "headline">;
 
 const MISSED_WRITE_EXPLAINERS: Readonly<Record<ClusterKind, MissedWriteExplainer>> = {
   led: ({ answeredBy, wasReplicaBehind, isUnsearchable }, { readPolicy, stalenessBound }) => {
@@ -103,12 +103,12 @@ const MISSED_WRITE_EXPLAINERS: Readonly<Record<ClusterKind, MissedWriteExplainer
       ? `${nameOf(answeredBy)} had the write, but had not refreshed its search index yet.`
       : `${nameOf(answeredBy)} answered, but ${wasReplicaBehind ? "did not have the write yet" : "no longer has the write"}.`;
     if (readPolicy !== "any" || !wasReplicaBehind) return { reason, note: "The next search may find it." };
-    const step = createCommandButton("Make searches wait", {
+    const button = createCommandButton("Make searches wait", {
       kind: "setPolicy",
       readPolicy: "session",
       stalenessBound,
     });
-    return { reason, question: "What if searches waited for it?", step };
+    return { reason, question: "What if searches waited for it?", button };
   },
   leaderless: ({ answeredBy, wasOutstamped }) => ({
     reason: wasOutstamped

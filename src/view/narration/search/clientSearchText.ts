@@ -4,7 +4,7 @@ import { plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
 import type { ClusterKind } from "../../../model/protocol/config/config.ts";
 import type { UserSearch } from "../../../model/protocol/requests/receipt.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import { describeWriteVersion } from "../events/eventText.ts";
 
@@ -12,14 +12,14 @@ import { describeWriteVersion } from "../events/eventText.ts";
 export function describeSearchOutcome({ outcome, answeredBy, latency, neighbours, clientId }: UserSearch): string {
   switch (outcome) {
     case "pending":
-      return `${shownName(clientId)} is waiting for an answer.`;
+      return `${displayName(clientId)} is waiting for an answer.`;
     case "unanswered":
-      return `${shownName(clientId)} got no answer.`;
+      return `${displayName(clientId)} got no answer.`;
     case "skipped":
-      return `${shownName(clientId)} skipped the search: it has too many pending requests.`;
+      return `${displayName(clientId)} skipped the search: it has too many pending requests.`;
     case "answered":
     case "empty": {
-      const replicaName = answeredBy === undefined ? "A replica" : shownName(answeredBy);
+      const replicaName = answeredBy === undefined ? "A replica" : displayName(answeredBy);
       const resultText = outcome === "empty" ? "nothing" : plural(neighbours.length, "neighbour");
       return `${replicaName} answered with ${resultText}${latency === undefined ? "" : ` after ${formatDuration(latency)}`}.`;
     }
@@ -29,7 +29,7 @@ export function describeSearchOutcome({ outcome, answeredBy, latency, neighbours
 function describeQuorumSearch({ coordinator, parts, quorumSize, waitedFor, answeredBy }: UserSearch): string {
   if (coordinator === undefined) return "";
   const participantIds = parts.map(({ replicaId }) => replicaId);
-  const coordinatorName = shownName(coordinator);
+  const coordinatorName = displayName(coordinator);
   if (parts.length < quorumSize) {
     return `${coordinatorName} asked all replicas and needed ${quorumSize} replies, but only ${formatNames(participantIds)} replied.`;
   }
@@ -38,7 +38,7 @@ function describeQuorumSearch({ coordinator, parts, quorumSize, waitedFor, answe
       ? `${coordinatorName} needed no other replica`
       : `${coordinatorName} asked all replicas; the first ${quorumSize} to reply were ${formatNames(participantIds)}`;
   if (answeredBy === undefined) return `${openingText}.`;
-  const answerer = shownName(answeredBy);
+  const answerer = displayName(answeredBy);
   if (waitedFor !== undefined) {
     return `${openingText}. None of them had applied ${describeWriteVersion(waitedFor)}, which was already in a log, so they waited; ${answerer} was first.`;
   }
@@ -51,18 +51,18 @@ function describeSingleReplicaSearch(
 ): string {
   const [first] = sentTo;
   if (first === undefined) return "";
-  const clientName = shownName(clientId);
+  const clientName = displayName(clientId);
   const applied = appliedTo === undefined ? "" : `, and had applied ${describeWriteVersion(appliedTo)}`;
   const askedText =
     sentTo.length > 1
       ? `${clientName} asked ${formatNames(sentTo)}, one after the other`
-      : `${clientName} asked ${shownName(first)}`;
+      : `${clientName} asked ${displayName(first)}`;
   if (answeredBy === undefined) return `${askedText}.`;
   switch (policy) {
     case "leader":
-      return `${askedText}. ${shownName(answeredBy)} believed it was the leader${applied}.`;
+      return `${askedText}. ${displayName(answeredBy)} believed it was the leader${applied}.`;
     case "linearizable":
-      return `${askedText}. ${shownName(answeredBy)} confirmed its leadership with ${hasController ? "its in-sync set" : "a majority"}${applied}.`;
+      return `${askedText}. ${displayName(answeredBy)} confirmed its leadership with ${hasController ? "its in-sync set" : "a majority"}${applied}.`;
     case "session":
       return `${askedText}. The replica needed ${clientName}’s last write${applied}.`;
     case "monotonic":
@@ -70,18 +70,18 @@ function describeSingleReplicaSearch(
     case "bounded":
       return `${askedText}. The replica was within the staleness bound${applied}.`;
     default:
-      return `${askedText}. ${shownName(answeredBy)} answered from its local data${applied}.`;
+      return `${askedText}. ${displayName(answeredBy)} answered from its local data${applied}.`;
   }
 }
 
 function describeLeaderlessSearch({ sentTo, answeredBy, clientId, quorumSize }: UserSearch): string {
   const [first] = sentTo;
   if (first === undefined) return "";
-  const askedText = `${shownName(clientId)} asked ${sentTo.length > 1 ? `${formatNames(sentTo)}, one after the other` : shownName(first)}`;
+  const askedText = `${displayName(clientId)} asked ${sentTo.length > 1 ? `${formatNames(sentTo)}, one after the other` : displayName(first)}`;
   if (answeredBy === undefined) return `${askedText}.`;
-  if (!sentTo.includes(answeredBy)) return `${askedText}, which forwarded the search to ${shownName(answeredBy)}.`;
-  if (quorumSize === 1) return `${askedText}. ${shownName(answeredBy)} needed only one replica’s answer.`;
-  return `${askedText}. ${shownName(answeredBy)} asked all replicas, itself included, and merged the first ${quorumSize} answers.`;
+  if (!sentTo.includes(answeredBy)) return `${askedText}, which forwarded the search to ${displayName(answeredBy)}.`;
+  if (quorumSize === 1) return `${askedText}. ${displayName(answeredBy)} needed only one replica’s answer.`;
+  return `${askedText}. ${displayName(answeredBy)} asked all replicas, itself included, and merged the first ${quorumSize} answers.`;
 }
 
 const REASONS: Readonly<Record<ClusterKind, (search: UserSearch, hasController: boolean) => string>> = {

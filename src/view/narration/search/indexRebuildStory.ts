@@ -10,7 +10,7 @@ import type { StoryContext } from "../storyContext.ts";
 import type { Story } from "../storyTypes.ts";
 
 /** Undefined unless an exact search is slower, and the read policy sends searches to a replica that is rebuilding. */
-export function narrateIndexRebuild({ health, facts, config, run }: StoryContext): Story | undefined {
+export function narrateIndexRebuild({ health, state, config, run }: StoryContext): Story | undefined {
   const needsLeader = onlyLeaderAnswers(config.readPolicy);
   const replica = health.liveReplicas.find(
     (candidate) =>
@@ -26,9 +26,9 @@ export function narrateIndexRebuild({ health, facts, config, run }: StoryContext
   const replicaName = nameOf(replicaId);
   return {
     subjectId: replicaId,
-    sentence: `${replicaName} is rebuilding its index, so its searches are slow.`,
+    headline: `${replicaName} is rebuilding its index, so its searches are slow.`,
     reason: `Until the index is ready, ${replicaName} scans every vector. A search takes ${formatDuration(exact)} instead of ${formatDuration(indexedSearchTime)}.`,
     question: "What happens when the index is ready?",
-    step: createSkipButton({ endsAt: indexRebuild.readyAt }, facts.virtualNow),
+    button: createSkipButton({ endsAt: indexRebuild.readyAt }, state.virtualNow),
   };
 }

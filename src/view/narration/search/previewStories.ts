@@ -110,37 +110,37 @@ function suggestRepair(
   { correctReplicaId }: PreviewContext,
   replica?: ReplicaSummary,
 ): StorySuggestion {
-  if (replica?.alive === false) return { step: createRestartButton(replica.replicaId) };
-  if (replica?.conditions.paused === true) return { step: createResumeButton(replica.replicaId) };
+  if (replica?.alive === false) return { button: createRestartButton(replica.replicaId) };
+  if (replica?.conditions.paused === true) return { button: createResumeButton(replica.replicaId) };
   if (correctReplicaId !== undefined) return { note: `${nameOf(correctReplicaId)}’s tab has the correct results.` };
-  if (context.facts.disconnectedLinks.length > 0) return { step: createHealButton() };
-  return context.facts.isPlaying ? { note: "Choose a tab to see that replica’s own data." } : { step: PLAY_BUTTON };
+  if (context.state.disconnectedLinks.length > 0) return { button: createHealButton() };
+  return context.state.isPlaying ? { note: "Choose a tab to see that replica’s own data." } : { button: PLAY_BUTTON };
 }
 
 /** Says why the replica cannot answer the client, or returns undefined if it can. */
-function explainNoAnswer({ facts }: StoryContext, clientId: ClientId, replica: ReplicaSummary): string | undefined {
+function explainNoAnswer({ state }: StoryContext, clientId: ClientId, replica: ReplicaSummary): string | undefined {
   if (!isResponsive(replica)) return replica.alive ? "paused" : "down";
-  return isConnected(facts.disconnectedLinks, clientId, replica.replicaId) ? undefined : "unreachable";
+  return isConnected(state.disconnectedLinks, clientId, replica.replicaId) ? undefined : "unreachable";
 }
 
 /** The story when the client gets no answer, or the replica that the user chose is down. */
 function narrateNoAnswer(context: StoryContext, preview: PreviewContext): Story {
   if (preview.isReplicaChosen && preview.replicaId !== undefined) {
-    const sentence = `${nameOf(preview.replicaId)} is down.`;
-    return { sentence, reason: "It cannot answer searches.", step: createRestartButton(preview.replicaId) };
+    const headline = `${nameOf(preview.replicaId)} is down.`;
+    return { headline, reason: "It cannot answer searches.", button: createRestartButton(preview.replicaId) };
   }
-  const { clients, replicas } = context.facts;
+  const { clients, replicas } = context.state;
   const homeId = clients.find(({ clientId }) => clientId === preview.clientId)?.homeReplica;
   const replica = replicas.find(({ replicaId }) => replicaId === homeId);
-  const sentence = `No answer for ${formatClientName(preview.clientId)}.`;
+  const headline = `No answer for ${formatClientName(preview.clientId)}.`;
   const next = suggestRepair(context, preview, replica);
   const state = replica && explainNoAnswer(context, preview.clientId, replica);
   if (replica === undefined || state === undefined) {
-    return { sentence, reason: "The replicas it asks cannot answer right now.", ...next };
+    return { headline, reason: "The replicas it asks cannot answer right now.", ...next };
   }
   const secondaryButton = offerSpeedUp(context);
   return {
-    sentence,
+    headline,
     reason: `${nameOf(replica.replicaId)} is ${state}. After a timeout, the client tries another replica.`,
     ...(secondaryButton === undefined ? {} : { secondaryButton }),
     ...next,
@@ -174,44 +174,44 @@ function narrateWrongAnswer(
     const restore =
       isSlow(replica) && isResponsive(replica) && receivesWrites(context, replica) && offerNormalSpeed(context);
     return {
-      sentence: lag === undefined ? `${replicaName} is missing a write.` : describeMissingWrites(context, replica, lag),
+      headline: lag === undefined ? `${replicaName} is missing a write.` : describeMissingWrites(context, replica, lag),
       reason: preview.isReplicaChosen
         ? describeChosenResults(context, replica, "stale")
         : "The client sees stale results.",
-      ...(restore ? { question: "What if nothing were slow?", step: restore } : next),
+      ...(restore ? { question: "What if nothing were slow?", button: restore } : next),
     };
   }
   if (marks.has("lost") || marks.has("atRisk")) {
-    const mode = nameEarlierLossModes(context.facts);
+    const mode = nameEarlierLossModes(context.state);
     const write = mode === undefined ? "An acknowledged write" : `A write from ${mode}`;
     return {
-      sentence: `${write} ${marks.has("lost") ? "was lost" : "will be rolled back"}.`,
+      headline: `${write} ${marks.has("lost") ? "was lost" : "will be rolled back"}.`,
       reason: preview.isReplicaChosen
         ? describeChosenResults(context, replica, "wrong")
         : "The client will keep seeing wrong results.",
       ...(preview.correctReplicaId === undefined
-        ? { question: "Which guarantees still hold?", step: createGuaranteesButton() }
+        ? { question: "Which guarantees still hold?", button: createGuaranteesButton() }
         : next),
     };
   }
   if (marks.has("unsearchable")) {
     return {
-      sentence: `${replicaName} has not refreshed yet.`,
+      headline: `${replicaName} has not refreshed yet.`,
       reason: "Until then, a write is not searchable.",
-      ...(context.facts.isPlaying || !isResponsive(replica) ? next : { step: PLAY_BUTTON }),
+      ...(context.state.isPlaying || !isResponsive(replica) ? next : { button: PLAY_BUTTON }),
     };
   }
   return {
-    sentence: `${replicaName}’s index missed a match.`,
+    headline: `${replicaName}’s index missed a match.`,
     reason: "It checks only some of the items.",
     ...next,
   };
 }
 
 /** True if the workload generates writes and some client can write through one of these replicas. */
-function isTakingWrites({ health, facts, run }: StoryContext, replicas: readonly ReplicaSummary[]): boolean {
-  const canClientReach = facts.clients.some(({ clientId }) =>
-    replicas.some(({ replicaId }) => isConnected(facts.disconnectedLinks, clientId, replicaId)),
+function isTakingWrites({ health, state, run }: StoryContext, replicas: readonly ReplicaSummary[]): boolean {
+  const canClientReach = state.clients.some(({ clientId }) =>
+    replicas.some(({ replicaId }) => isConnected(state.disconnectedLinks, clientId, replicaId)),
   );
   return (
     canClientReach &&
@@ -222,54 +222,54 @@ function isTakingWrites({ health, facts, run }: StoryContext, replicas: readonly
 
 /** Suggests a next step when the answer is correct despite a partition. */
 function suggestDuringPartition(context: StoryContext, replica: ReplicaSummary): StorySuggestion {
-  const { health, facts } = context;
+  const { health, state } = context;
   const replicaName = nameOf(replica.replicaId);
   const missedWrite = findWriteMissedBy(context, replica);
-  if (missedWrite !== undefined && missedWrite.id !== facts.query.itemId) {
-    const step = createSearchButton("Search for the new write", replica.replicaId, missedWrite.sequence);
-    return { question: "What has changed since then?", step };
+  if (missedWrite !== undefined && missedWrite.id !== state.query.itemId) {
+    const button = createSearchButton("Search for the new write", replica.replicaId, missedWrite.sequence);
+    return { question: "What has changed since then?", button };
   }
   const unreachableReplicas = findUnreachableReplicas(health, replica).filter(isResponsive);
   if (missedWrite === undefined && isTakingWrites(context, unreachableReplicas))
     return suggestWaitingForWrite(context, `What will ${replicaName} miss?`, WAIT_FOR_WRITE_NOTE);
-  return { question: "What happens when the partition heals?", step: createHealButton() };
+  return { question: "What happens when the partition heals?", button: createHealButton() };
 }
 
 /** The next suggestion while the displayed answer is right. */
 function suggestNextStep(context: StoryContext, replica: ReplicaSummary): StorySuggestion {
-  const { health, facts } = context;
+  const { health, state } = context;
   const { replicaId } = replica;
   const replicaName = nameOf(replicaId);
-  if (health.total === 1)
-    return { question: `What can clients do if ${replicaName} dies?`, step: createKillButton(replicaId) };
+  if (health.voterCount === 1)
+    return { question: `What can clients do if ${replicaName} dies?`, button: createKillButton(replicaId) };
   const write = findBackloggedWrite(context, replica);
   if (write !== undefined)
     return {
       question: "What about a newer write?",
-      step: createSearchButton("Search for the newest write", replicaId, write),
+      button: createSearchButton("Search for the newest write", replicaId, write),
     };
-  if (facts.disconnectedLinks.length > 0) return suggestDuringPartition(context, replica);
+  if (state.disconnectedLinks.length > 0) return suggestDuringPartition(context, replica);
   // The user has just seen a partition hide a product, so do not suggest the same experiment again.
   const isAfterHeal =
-    context.history.executedCommands.at(-1)?.command.kind === "heal" && facts.query.itemId !== undefined;
+    context.history.executedCommands.at(-1)?.command.kind === "heal" && state.query.itemId !== undefined;
   return isAfterHeal
-    ? { question: "What else is there to try?", step: { label: "Back to the tour", action: { kind: "closePanel" } } }
-    : { question: `What if ${replicaName} is isolated?`, step: createIsolateButton(replicaId, facts.clients) };
+    ? { question: "What else is there to try?", button: { label: "Back to the tour", action: { kind: "closePanel" } } }
+    : { question: `What if ${replicaName} is isolated?`, button: createIsolateButton(replicaId, state.clients) };
 }
 
 function narrateCorrectAnswer(context: StoryContext, replica: ReplicaSummary, preview: PreviewContext): Story {
   const replicaName = nameOf(replica.replicaId);
   const isAhead = preview.answer?.marks.has("unconfirmed") === true;
-  const sentence = `${replicaName}’s results are correct.`;
+  const headline = `${replicaName}’s results are correct.`;
   const restoredSpeedStory = narrateRestoredSpeed(context);
   if (restoredSpeedStory?.subjectId === replica.replicaId && receivesWrites(context, replica))
     return {
-      sentence: restoredSpeedStory.sentence,
-      reason: sentence,
-      step: { label: "Back to the cluster", action: { kind: "closePanel" } },
+      headline: restoredSpeedStory.headline,
+      reason: headline,
+      button: { label: "Back to the cluster", action: { kind: "closePanel" } },
     };
   return {
-    sentence,
+    headline,
     reason: isAhead
       ? "They include an unacknowledged write."
       : preview.lag !== undefined &&
@@ -283,10 +283,10 @@ function narrateCorrectAnswer(context: StoryContext, replica: ReplicaSummary, pr
 /** Says whether the previewed results are correct and why, and suggests a next step. */
 export function narratePreview(context: StoryContext, preview: PreviewContext): Story {
   const { replicaId: id, answer, mustWait, clientId } = preview;
-  const replica = context.health.facts.replicas.find(({ replicaId }) => replicaId === id);
+  const replica = context.health.inputs.replicas.find(({ replicaId }) => replicaId === id);
   if (replica !== undefined && mustWait) {
     return {
-      sentence: `${nameOf(replica.replicaId)} makes ${formatClientName(clientId)} wait.`,
+      headline: `${nameOf(replica.replicaId)} makes ${formatClientName(clientId)} wait.`,
       reason: "It cannot satisfy the read policy yet.",
       ...suggestRepair(context, preview, replica),
     };

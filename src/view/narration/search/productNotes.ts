@@ -45,21 +45,21 @@ function describeLostUpdate({ item, current }: MarkedResult): ProductNote {
 
 /** The note for a product; undefined when the client sees its true state. */
 export function getProductNote(product: MarkedResult): ProductNote | undefined {
-  const { mark, isShown, isSubstitute, hasOlder } = product;
+  const { mark, isInAnswer, isSubstitute, hasOlder } = product;
   switch (mark) {
     case undefined:
       return isSubstitute ? { label: "shown instead" } : undefined;
     case "missing":
       return { label: hasOlder ? "missing: stale version here" : "missing here" };
     case "unsearchable":
-      if (!isShown) return { label: "here, but not yet searchable" };
+      if (!isInAnswer) return { label: "here, but not yet searchable" };
       return { label: product.current === undefined ? "deleted, but still searchable" : "update not yet searchable" };
     case "displaced":
       return { label: "displaced" };
     case "skipped":
       return { label: "here, but the search missed it" };
     case "unconfirmed":
-      return { label: isShown ? "not acknowledged yet" : "hidden by a newer write" };
+      return { label: isInAnswer ? "not acknowledged yet" : "hidden by a newer write" };
     case "outdated":
       return describeStaleProduct(product);
     case "ghost":
@@ -67,7 +67,7 @@ export function getProductNote(product: MarkedResult): ProductNote | undefined {
     case "atRisk":
       return { label: "its latest write is at risk" };
     case "lost":
-      return isShown ? describeLostUpdate(product) : { label: "lost" };
+      return isInAnswer ? describeLostUpdate(product) : { label: "lost" };
   }
 }
 

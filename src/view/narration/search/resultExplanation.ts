@@ -3,7 +3,7 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { Item, ItemPayload } from "../../../model/protocol/item.ts";
 import type { ResultVectors, ScoredVector, VectorStatus } from "../../../model/protocol/search/resultVectors.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatCount } from "../../store/format.ts";
 import type { ResultStory } from "../../store/search/searchPanelState.ts";
 import { formatSimilarity } from "./similarityText.ts";
@@ -80,7 +80,7 @@ function isMissedByIndex({ rank, resultCount }: ResultPosition, heldVector: Rank
 }
 
 function nameSubject({ replicaId }: ResultPosition): string {
-  return replicaId === undefined ? "The search" : shownName(replicaId);
+  return replicaId === undefined ? "The search" : displayName(replicaId);
 }
 
 function narrateAbsence(position: ResultPosition, { queryVector, latest }: ResultVectors): ResultStory {
@@ -97,14 +97,14 @@ function narrateAbsence(position: ResultPosition, { queryVector, latest }: Resul
     vector === undefined
       ? "The item was deleted, or has no acknowledged write."
       : `${cause}The item’s similarity would be ${formatSimilarity(vector.score)}.`;
-  return { sentence: sentences[source], reason, isWrong: vector !== undefined && source === "replica" };
+  return { headline: sentences[source], reason, isWrong: vector !== undefined && source === "replica" };
 }
 
 function narrateRank(position: ResultPosition, heldVector: RankedVector, { latest }: ResultVectors): ResultStory {
   const [subject, score] = [nameSubject(position), formatSimilarity(heldVector.score)];
   if (isMissedByIndex(position, heldVector)) {
     const reason = `A similarity of ${score} is enough for the results, but the index is approximate.`;
-    return { sentence: `${subject}’s index misses it.`, reason, isWrong: true };
+    return { headline: `${subject}’s index misses it.`, reason, isWrong: true };
   }
   const aheadCount = (heldVector.rank ?? 1) - 1;
   const aheadText = aheadCount === 0 ? "none above" : `${formatCount(aheadCount)} ahead of`;
@@ -112,7 +112,7 @@ function narrateRank(position: ResultPosition, heldVector: RankedVector, { lates
     position.source === "replica" && latest !== undefined && latest.rank !== heldVector.rank
       ? `This vector is current, but ${subject}’s other results differ, so it is at rank ${formatCount(aheadCount + 1)} instead of ${formatCount(latest.rank)}.`
       : `${subject} ranks vectors by similarity to the query, and found ${aheadText} this one’s ${score}.`;
-  return { sentence: HEADLINES[heldVector.item.payload.kind], reason, isWrong: false };
+  return { headline: HEADLINES[heldVector.item.payload.kind], reason, isWrong: false };
 }
 
 function narrateSourceVector(position: ResultPosition, heldVector: RankedVector, vectors: ResultVectors): ResultStory {
@@ -123,30 +123,30 @@ function narrateSourceVector(position: ResultPosition, heldVector: RankedVector,
   if (position.wasCorrect && (heldVector.status === "stale" || heldVector.status === "deleted")) {
     const change = heldVector.status === "deleted" ? "The item is gone now" : `It is ${latestScoreText} now`;
     const reason = `Its similarity was ${score} at the time of the search. ${change}.`;
-    return { sentence: "The item has changed since.", reason, isWrong: false };
+    return { headline: "The item has changed since.", reason, isWrong: false };
   }
   switch (heldVector.status) {
     case "current":
       return narrateRank(position, heldVector, vectors);
     case "stale": {
       const reason = `The item was rewritten. Its old vector has a similarity of ${scores}.`;
-      return { sentence: `${subjectAndVerb} an old vector.`, reason, isWrong: true };
+      return { headline: `${subjectAndVerb} an old vector.`, reason, isWrong: true };
     }
     case "averaged": {
       const reason = `The vectors of concurrent writes were averaged, which gives ${scores}.`;
-      return { sentence: `${subjectAndVerb} an average.`, reason, isWrong: true };
+      return { headline: `${subjectAndVerb} an average.`, reason, isWrong: true };
     }
     case "otherModel": {
       const reason = `Different embedding models made this vector and the query’s, so it scores ${scores}.`;
-      return { sentence: "The two models do not match.", reason, isWrong: true };
+      return { headline: "The two models do not match.", reason, isWrong: true };
     }
     case "unacknowledged": {
       const reason = `Its write has not been acknowledged. It has a similarity of ${scores}.`;
-      return { sentence: `${subjectAndVerb} a new vector.`, reason, isWrong: false };
+      return { headline: `${subjectAndVerb} a new vector.`, reason, isWrong: false };
     }
     case "deleted":
       return {
-        sentence: "This item was deleted.",
+        headline: "This item was deleted.",
         reason: `${subjectAndVerb} its vector, which has a similarity of ${score}.`,
         isWrong: true,
       };

@@ -13,27 +13,29 @@ function isUrgent({ explainedFailures, warnsOfLoss }: Story, { health, losses, h
 }
 
 /** A wrong vector keeps the headline. There is no next step, because the vectors need the panel's full height. */
-export function narrateResult(context: StoryContext, { sentence, reason, isWrong }: ResultStory): Story {
-  const clusterStory = selectStory(context.facts);
+export function narrateResult(context: StoryContext, { headline, reason, isWrong }: ResultStory): Story {
+  const clusterStory = selectStory(context.state);
   // An isolated follower stays a candidate, which is no news while there is a leader.
   const health = { ...context.health, candidates: context.health.leaders.length > 0 ? [] : context.health.candidates };
-  if (isWrong || !isUrgent(clusterStory, { ...context, health })) return { sentence, reason };
-  return { sentence: clusterStory.sentence, reason, ...(clusterStory.warnsOfLoss && { warnsOfLoss: true }) };
+  if (isWrong || !isUrgent(clusterStory, { ...context, health })) return { headline, reason };
+  return { headline: clusterStory.headline, reason, ...(clusterStory.warnsOfLoss && { warnsOfLoss: true }) };
 }
 
 /** Wrong results keep the headline. Correct ones give way to urgent news, and a client's missing answer to an outage. */
 export function narrateSearch(context: StoryContext, preview: PreviewContext): Story {
   const searchStory = narratePreview(context, preview);
-  const clusterStory = selectStory(context.facts);
+  const clusterStory = selectStory(context.state);
   const { answer, isReplicaChosen } = preview;
   const yieldsToClusterStory =
     answer === undefined
       ? !isReplicaChosen && clusterStory.explainedFailures === "writeOutage"
       : !answer.isWrong && isUrgent(clusterStory, context);
   if (!yieldsToClusterStory) return searchStory;
-  const { sentence, warnsOfLoss, step } = clusterStory;
+  const { headline, warnsOfLoss, button } = clusterStory;
   // During a partition, the search's own suggestion leads to a stale result. A what-if control does not fit below the panel.
   const next =
-    context.facts.disconnectedLinks.length > 0 ? searchStory : step?.action.kind !== "again" && step && { step };
-  return { ...next, sentence, reason: searchStory.sentence, ...(warnsOfLoss && { warnsOfLoss }) };
+    context.state.disconnectedLinks.length > 0
+      ? searchStory
+      : button?.action.kind !== "replayWithQuorum" && button && { button };
+  return { ...next, headline, reason: searchStory.headline, ...(warnsOfLoss && { warnsOfLoss }) };
 }

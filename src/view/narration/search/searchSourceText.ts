@@ -4,7 +4,7 @@ import { plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
 import { timeBetween } from "../../../base/units.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
 import type { SearchMark } from "../../store/search/searchTable.ts";
 import { formatClientName } from "../storyPhrases.ts";
@@ -21,7 +21,7 @@ export function describePreview({
 }: PreviewContext): string {
   const client = formatClientName(clientId);
   if (replicaId === undefined) return `${client} would get no answer.`;
-  const replica = shownName(replicaId);
+  const replica = displayName(replicaId);
   if (isReplicaChosen) return `${replica}’s own data.`;
   if (mustWait) return `${client} would wait for ${replica}.`;
   if (answer === undefined) return `${client} would get no answer.`;
@@ -29,12 +29,12 @@ export function describePreview({
 }
 
 /** Follows "Sent at 10.600 s:". */
-export function describeShardReplies({ client, parts, outcome, askedAt, endedAt }: MergedAnswer): string {
-  const name = shownName(client);
+export function describeShardReplies({ client, parts, outcome, startedAt, endedAt }: MergedAnswer): string {
+  const name = displayName(client);
   if (outcome === "skipped") return `${name} had too many requests waiting.`;
   const answeredCount = parts.filter((part) => part.outcome === "answered").length;
   const timeoutSuffix =
-    outcome === "partial" ? `, and gave up on the rest after ${formatDuration(timeBetween(askedAt, endedAt))}` : "";
+    outcome === "partial" ? `, and gave up on the rest after ${formatDuration(timeBetween(startedAt, endedAt))}` : "";
   const noErrorSuffix = outcome === "whole" && answeredCount < parts.length ? ", but got no error" : "";
   return `${name} heard from ${answeredCount} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : noErrorSuffix}${timeoutSuffix}.`;
 }

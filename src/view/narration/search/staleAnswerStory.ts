@@ -34,11 +34,11 @@ function isWrong({ trueNearest, latestItems }: SearchComparison, answer: Replica
 }
 
 /** True if a client asks the isolated `replica`, and the read policy is certain to let it answer. */
-function answersClient({ facts, config, health }: StoryContext, replica: ReplicaSummary): boolean {
+function answersClient({ state, config, health }: StoryContext, replica: ReplicaSummary): boolean {
   const unreachableReplicas = findUnreachableReplicas(health, replica);
-  const connectedClients = facts.clients.filter(
+  const connectedClients = state.clients.filter(
     ({ clientId, homeReplica }) =>
-      homeReplica === replica.replicaId && isConnected(facts.disconnectedLinks, clientId, homeReplica),
+      homeReplica === replica.replicaId && isConnected(state.disconnectedLinks, clientId, homeReplica),
   );
   if (connectedClients.length === 0 || !canVote(replica)) return false;
   switch (effectiveReadPolicy(config)) {
@@ -48,7 +48,7 @@ function answersClient({ facts, config, health }: StoryContext, replica: Replica
       return (
         replica.role === "leader" &&
         connectedClients.some(({ clientId }) =>
-          unreachableReplicas.every(({ replicaId }) => !isConnected(facts.disconnectedLinks, clientId, replicaId)),
+          unreachableReplicas.every(({ replicaId }) => !isConnected(state.disconnectedLinks, clientId, replicaId)),
         )
       );
     case "quorum":
@@ -66,18 +66,18 @@ function answersClient({ facts, config, health }: StoryContext, replica: Replica
 
 /** Results are refreshed only while they are visible. They stay valid as long as no write can reach `replica`. */
 function isStillValid(
-  { facts, history, health }: StoryContext,
+  { state, history, health }: StoryContext,
   replica: ReplicaSummary,
   { at }: SearchComparison,
 ): boolean {
   const reachableReplicas = findReachableReplicas(health, replica);
   const isFullyIsolated = findUnreachableReplicas(health, replica).every((outsider) =>
     reachableReplicas.every((insider) =>
-      facts.disconnectedLinks.some(({ from, to }) => from === outsider.replicaId && to === insider.replicaId),
+      state.disconnectedLinks.some(({ from, to }) => from === outsider.replicaId && to === insider.replicaId),
     ),
   );
   // During playback, results can be slightly newer than the last frame.
-  const isRewound = at > facts.virtualNow && facts.virtualNow < facts.extent.end;
+  const isRewound = at > state.virtualNow && state.virtualNow < state.extent.end;
   return (
     isFullyIsolated &&
     !isRewound &&
@@ -87,7 +87,7 @@ function isStillValid(
 }
 
 export function narrateStaleAnswer(context: StoryContext, replica: ReplicaSummary): Story | undefined {
-  const { comparison, query, replicas, disconnectedLinks } = context.facts;
+  const { comparison, query, replicas, disconnectedLinks } = context.state;
   const { replicaId } = replica;
   if (query.vector === undefined || comparison === undefined) return undefined;
   if (!answersClient(context, replica) || !isStillValid(context, replica, comparison)) return undefined;
@@ -97,9 +97,9 @@ export function narrateStaleAnswer(context: StoryContext, replica: ReplicaSummar
   return {
     explainedFailures: "someFailures",
     subjectId: replicaId,
-    sentence: `${replicaName} is serving stale data without knowing it.`,
+    headline: `${replicaName} is serving stale data without knowing it.`,
     reason: "A stale (out-of-date) result looks exactly like a fresh one.",
     question: `What brings ${replicaName} up to date?`,
-    step: createHealButton(),
+    button: createHealButton(),
   };
 }

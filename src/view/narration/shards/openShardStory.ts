@@ -5,7 +5,7 @@ import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { explainLostMajority, labelMember } from "../../store/controller/controllerStatusText.ts";
 import { formatList } from "../../store/format.ts";
 import { summarizeController } from "../../store/shards/shardedController.ts";
@@ -28,14 +28,14 @@ import { assessShardedExperience } from "./shardedClientExperience.ts";
 import { explainLeaderObstacle, explainStoppedShard, withNextTimeout } from "./shardedControllerStories.ts";
 import { narrateIsolatedLeaders } from "./shardedPartitionStories.ts";
 
-type StorySummary = Pick<Story, "sentence" | "reason" | "explainedFailures" | "warnsOfLoss">;
+type StorySummary = Pick<Story, "headline" | "reason" | "explainedFailures" | "warnsOfLoss">;
 
 /** A longer list of machines does not fit the story. */
 const MAX_LISTED_MACHINES = 6;
 
 function explainOutage(shard: number, health: ClusterHealth, { quorumHealth }: ShardFrame): string {
-  if (health.facts.controller !== undefined) return explainStoppedShard(shard, health);
-  const { metadata } = health.facts;
+  if (health.inputs.controller !== undefined) return explainStoppedShard(shard, health);
+  const { metadata } = health.inputs;
   if (metadata !== undefined) {
     const { leader, election } = metadata.group;
     if (leader === undefined) return `The metadata has no ${election ? "leader until an election ends" : "majority"}.`;
@@ -48,7 +48,7 @@ function explainOutage(shard: number, health: ClusterHealth, { quorumHealth }: S
   if (isUnreachableByClients(health)) return "No client can reach a replica that accepts writes.";
   if (acceptsClientWrites(health, "next")) return "The shard has yet to elect a leader.";
   return quorumHealth.connectedVoters < quorumHealth.requiredVoters
-    ? `The shard needs ${quorumHealth.requiredVoters} of its ${plural(quorumHealth.voters, "replica")} to work together.`
+    ? `The shard needs ${quorumHealth.requiredVoters} of its ${plural(quorumHealth.voterCount, "replica")} to work together.`
     : "Too few of the shard’s replicas accept writes.";
 }
 
@@ -68,11 +68,11 @@ function summarizeShard(context: ShardedStoryContext, shardFrame: ShardFrame): S
   const { health } = unwritableShards.find(({ shard }) => shard === sharded.selectedShard) ?? {};
   if (health !== undefined) {
     const reason = faults + explainOutage(sharded.selectedShard, health, shardFrame);
-    return { explainedFailures: "writeOutage", sentence: `${name} cannot accept writes.`, reason };
+    return { explainedFailures: "writeOutage", headline: `${name} cannot accept writes.`, reason };
   }
   const risk = narrateIsolatedLeaders(context, sharded.selectedShard);
   if (risk !== undefined)
-    return { explainedFailures: "someFailures", warnsOfLoss: true, sentence: risk.sentence, reason: risk.reason };
+    return { explainedFailures: "someFailures", warnsOfLoss: true, headline: risk.headline, reason: risk.reason };
   const delay = unavailableText === "" && shardFrame.unrepaired?.length ? explainSlowCatchUp(cluster) : undefined;
   const leadership = !hasLeader(cluster)
     ? shardFrame.metadata?.group.leader
@@ -80,21 +80,21 @@ function summarizeShard(context: ShardedStoryContext, shardFrame: ShardFrame): S
       : `${name} needs no leader.`
     : shardFrame.leader === undefined
       ? `${name} has no leader.`
-      : `${name}: ${shownName(shardFrame.leader)} is the leader.`;
+      : `${name}: ${displayName(shardFrame.leader)} is the leader.`;
   const { lost, pending } = classifyLosses(shardFrame);
   const [verb, total] = pending > 0 ? ["will lose", pending] : ["lost", lost];
   return total > 0
     ? {
-        sentence: `${name} ${verb} ${plural(total, "acknowledged write")}.`,
+        headline: `${name} ${verb} ${plural(total, "acknowledged write")}.`,
         reason:
           faults +
-          (attributeLosses(context.facts, verb === "lost" ? "lost" : "atRisk") ?? describeReplicas(shardFrame)),
+          (attributeLosses(context.state, verb === "lost" ? "lost" : "atRisk") ?? describeReplicas(shardFrame)),
       }
     : {
-        sentence: delay === undefined ? leadership : `${name}: a replica is missing some writes.`,
+        headline: delay === undefined ? leadership : `${name}: a replica is missing some writes.`,
         reason:
           describeExclusion(
-            [assessShardHealth(sharded, sharded.selectedShard, cluster, context.facts.clients)],
+            [assessShardHealth(sharded, sharded.selectedShard, cluster, context.state.clients)],
             true,
           ) ??
           delay ??
@@ -115,15 +115,15 @@ export function narrateOpenShard(context: ShardedStoryContext, config: RunConfig
       fault === "noMajority" &&
       summary.explainedFailures !== "writeOutage" && { note: explainLostMajority(group) }),
     question: "What are the other shards doing?",
-    step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
+    button: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
   };
   const clientsFirstStory = putFailingClientsFirst(
     story,
     assessShardedExperience(context, config, sharded.selectedShard),
   );
-  const failureOverride = clientsFirstStory.sentence !== story.sentence && {
+  const failureOverride = clientsFirstStory.headline !== story.headline && {
     ...(clientsFirstStory.explainedFailures && { explainedFailures: clientsFirstStory.explainedFailures }),
-    sentence: `Shard ${shardName(sharded.selectedShard)}: ${clientsFirstStory.sentence.toLowerCase()}`,
+    headline: `Shard ${shardName(sharded.selectedShard)}: ${clientsFirstStory.headline.toLowerCase()}`,
     reason: clientsFirstStory.reason,
   };
   return withNextTimeout(

@@ -39,15 +39,15 @@ function explainControllerStop(
 
 /** Returns undefined unless the user is previewing a failure. */
 export function narrateOutagePreview(context: ShardedStoryContext): Story | undefined {
-  const { facts, sharded, cluster } = context;
-  const death = predictOutage(sharded, cluster, facts.clients, facts.previewedChange);
+  const { state, sharded, cluster } = context;
+  const death = predictOutage(sharded, cluster, state.clients, state.previewedChange);
   if (death === undefined) return undefined;
   const { machines, zone, impacts, secondFailures } = death;
   const [machine, ...otherMachines] = machines;
   if (machine === undefined) return undefined;
   const name = machineName(machine);
   const failureText = zone === undefined ? `${name} dies` : `zone ${zone} fails`;
-  const repairForecast = facts.config && predictRepairs(sharded, facts.config, machines);
+  const repairForecast = state.config && predictRepairs(sharded, state.config, machines);
   const isRepaired = repairForecast?.isComplete === true && repairForecast.replacements.length > 0;
   // A shard that is holding an election would recover by itself, so it does not count as already stopped.
   const alreadyStopped = context.unwritableShards.flatMap(({ shard, health }) =>
@@ -83,7 +83,7 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
     isRepaired && second === "" && alreadyStoppedText === ""
       ? `Rebuilding starts after ${formatDuration(repairForecast.repairDelay)}${hasController(cluster) ? " or more" : ""}.`
       : "";
-  const key = pickMachineToKill(facts) === machine ? { key: "k" } : {};
+  const key = pickMachineToKill(state) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
   const members = listOwnMembers(summarizeController(sharded)?.group)
     .filter((member) => member.zone === zone && member.ownStatus !== "down")
@@ -101,7 +101,7 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
       : (explainControllerStop(sharded, { stopped: machines, zone }) ?? tooFewText);
   const unharmedText = alreadyStopped.length === 0 ? "all shards stay available" : "no more shards stop";
   return {
-    sentence:
+    headline:
       newlyStopped.length === 0
         ? `If ${failureText}, ${waitingCount > 0 ? `writes to ${plural(waitingCount, "shard")} pause` : unharmedText}.`
         : listStoppedShards(impacts).length === sharded.shards.length
@@ -116,6 +116,6 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
         .filter((text) => text !== "")
         .join(" ") || summaryText,
     question: "Want to try it?",
-    step: zone === undefined ? { ...createKillButton(machine, `Kill ${name}`), ...key } : zoneOutageButton,
+    button: zone === undefined ? { ...createKillButton(machine, `Kill ${name}`), ...key } : zoneOutageButton,
   };
 }

@@ -1,7 +1,7 @@
 /** Predicts which replicas would move if a machine joined or left a sharded cluster. It does not change the run. */
 
 import { MAX_REPLICAS, replicaId, slotOf } from "../../../base/ids.ts";
-import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
+import { type ClusterConfig, MAX_UI_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { remainsInShard } from "../../../model/protocol/shards/healing.ts";
 import {
@@ -57,7 +57,7 @@ export function canAddMachine({
   machines,
   lastMachine,
 }: Pick<ShardedClusterFrame, "machines" | "lastMachine">): boolean {
-  return machines.length < MAX_INTERFACE_REPLICAS && lastMachine < MAX_REPLICAS;
+  return machines.length < MAX_UI_REPLICAS && lastMachine < MAX_REPLICAS;
 }
 
 /** Returns a test for whether a replica can move between two machines. `joiningId` is a machine about to be added. */

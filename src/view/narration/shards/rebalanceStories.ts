@@ -18,8 +18,8 @@ function formatMoveCount(count: number, qualifier: "" | "more " = ""): string {
 const SHARDS_UNCHANGED_TEXT = "Every item stays in the same shard.";
 
 /** The story while the user previews adding or removing a machine. */
-export function narrateRebalancePreview({ facts, sharded }: ShardedStoryContext): Story | undefined {
-  const plan = facts.config && planRebalance(sharded, facts.config, facts.previewedChange);
+export function narrateRebalancePreview({ state, sharded }: ShardedStoryContext): Story | undefined {
+  const plan = state.config && planRebalance(sharded, state.config, state.previewedChange);
   if (plan === undefined) return undefined;
   const { isJoining, machine, moves, replacements } = plan;
   const name = machineName(machine);
@@ -30,7 +30,7 @@ export function narrateRebalancePreview({ facts, sharded }: ShardedStoryContext)
   const replacementText = `it takes ${spellQuantity(replacements.length, "missing replica")}`;
   const command = isJoining ? ({ kind: "addMachine" } as const) : ({ kind: "removeMachine", machine } as const);
   return {
-    sentence: `If ${isJoining ? "a machine joins" : `${name} leaves`}, ${replacements.length > 0 ? replacementText : movesText}.`,
+    headline: `If ${isJoining ? "a machine joins" : `${name} leaves`}, ${replacements.length > 0 ? replacementText : movesText}.`,
     reason: joinsPartitioned
       ? `The network is partitioned. The machine joins the side with ${formatList(sideToJoinIds.map(machineName))}.`
       : replacements.length > 0
@@ -39,7 +39,7 @@ export function narrateRebalancePreview({ facts, sharded }: ShardedStoryContext)
           ? "Every machine keeps its replicas."
           : SHARDS_UNCHANGED_TEXT,
     question: "Want to try it?",
-    step: createCommandButton(isJoining ? "Add a machine" : `Remove ${name}`, command),
+    button: createCommandButton(isJoining ? "Add a machine" : `Remove ${name}`, command),
   };
 }
 
@@ -56,7 +56,7 @@ export function narrateRebalance({ sharded, machines }: ShardedStoryContext): St
       ? ""
       : `${formatMachineNames(leavingMachines)} ${leavingMachines.length === 1 ? "is" : "are"} leaving. `;
   return {
-    sentence: pickFittingHeadline(
+    headline: pickFittingHeadline(
       `${reasonText}${capitalize(formatMoveCount(moves.length))}${targetText}.`,
       `${capitalize(formatMoveCount(moves.length))}.`,
     ),
@@ -64,6 +64,6 @@ export function narrateRebalance({ sharded, machines }: ShardedStoryContext): St
       ? "The data has been copied. Each replica now restarts on its new machine."
       : `Replicas keep working while they are copied. ${SHARDS_UNCHANGED_TEXT}`,
     question: "What is happening inside a shard?",
-    step: createShowShardButton(first.shard),
+    button: createShowShardButton(first.shard),
   };
 }

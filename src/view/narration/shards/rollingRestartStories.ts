@@ -42,7 +42,7 @@ function describeRestartProgress(restarts: Restarts): string {
 
 /** The story during a rolling restart while every shard still accepts writes. */
 export function narrateShardedRestart(context: ShardedStoryContext, restarts: Restarts): Story {
-  const { sharded, deadMachines, pausedMachines, machines, facts } = context;
+  const { sharded, deadMachines, pausedMachines, machines, state } = context;
   const isInBatch = ({ id }: Pick<MachineSummary, "id">) => restarts.batch.includes(id);
   const awaitedContext = {
     deadMachines: deadMachines.filter(isInBatch),
@@ -53,20 +53,20 @@ export function narrateShardedRestart(context: ShardedStoryContext, restarts: Re
   const remedy = isProtectingQuorum(restarts) ? pickBestRecoveryButton(context) : catchingUp;
   const unavailableText = describeUnavailableMachines(context);
   const baseStory = {
-    sentence: remedy === undefined ? "A rolling restart is in progress." : "The rolling restart has stalled.",
+    headline: remedy === undefined ? "A rolling restart is in progress." : "The rolling restart has stalled.",
     reason: joinReasonsIfShort(unavailableText === "" ? "" : `${unavailableText}.`, describeRestartProgress(restarts)),
     ...offerCancel(restarts, "Cancel restart"),
   };
   if (remedy !== undefined) {
     const note = `The restart is abandoned after waiting ${formatDuration(ROLLING_RESTART_TIMEOUT)}.`;
-    return { ...baseStory, explainedFailures: "someFailures", question: "How can it continue?", step: remedy, note };
+    return { ...baseStory, explainedFailures: "someFailures", question: "How can it continue?", button: remedy, note };
   }
-  if ((facts.playbackRate ?? 1) < 1)
-    return { ...baseStory, question: "Do all shards stay available?", step: REAL_TIME_BUTTON };
+  if ((state.playbackRate ?? 1) < 1)
+    return { ...baseStory, question: "Do all shards stay available?", button: REAL_TIME_BUTTON };
   return {
     ...baseStory,
     question: "What is happening inside a shard?",
-    step: createShowShardButton(machines.find(isInBatch)?.shards[0] ?? 0),
+    button: createShowShardButton(machines.find(isInBatch)?.shards[0] ?? 0),
   };
 }
 
@@ -82,10 +82,10 @@ export function narrateRestartOutcome({ sharded }: ShardedStoryContext): Story |
     shards.findIndex(({ counters }) => counters.acknowledgedWritesLost > 0),
   );
   return {
-    sentence: `The rolling restart ${isComplete ? "is complete" : "ended early"}. ${lossText}`,
+    headline: `The rolling restart ${isComplete ? "is complete" : "ended early"}. ${lossText}`,
     reason: `${describeWriteOutages(requests, from, to)} Since the restart began, ${failed === 0 ? "no write" : formatWriteCount(failed)} failed.`,
     question: "What is happening inside a shard?",
-    step: createShowShardButton(longestOutage),
+    button: createShowShardButton(longestOutage),
     ...(lateLossText && { note: `Of the losses, ${lateLossText}` }),
   };
 }

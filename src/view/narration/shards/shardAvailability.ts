@@ -34,7 +34,7 @@ export type ShardedStoryState = Pick<
   ViewState,
   "sharded" | "config" | "clients" | "lanes" | "isPlaying" | "virtualNow"
 > &
-  Partial<Pick<ViewState, "previewedChange" | "playbackRate" | "randomFaults" | "modes" | "currentBranch">>;
+  Partial<Pick<ViewState, "previewedChange" | "playbackRate" | "randomFaults" | "modeResults" | "currentBranch">>;
 
 export type ClientSummaries = ShardedStoryState["clients"];
 
@@ -43,7 +43,7 @@ export type ShardReplicaFrame = ShardedClusterFrame["shards"][number]["replicas"
 export interface ShardedStoryContext {
   readonly sharded: ShardedClusterFrame;
   readonly cluster: ClusterConfig;
-  readonly facts: ShardedStoryState;
+  readonly state: ShardedStoryState;
   readonly machines: readonly MachineSummary[];
   readonly deadMachines: readonly MachineSummary[];
   readonly pausedMachines: readonly MachineSummary[];
@@ -84,13 +84,13 @@ export function canElectWritableLeader(health: ClusterHealth): boolean {
 /** True if the appointed leader can complete writes once the in-sync set has adapted, so no failover is needed. */
 export function keepsLeader(health: ClusterHealth): boolean {
   return findWritableReplicas(health, "next").some(
-    ({ role, term }) => role === "leader" && term === health.facts.controller?.assignment.term,
+    ({ role, term }) => role === "leader" && term === health.inputs.controller?.assignment.term,
   );
 }
 
 /** True if some client can write to the shard, either now or after its next election. */
 export function acceptsClientWrites(health: ClusterHealth, horizon: TimeHorizon): boolean {
-  const { clients, disconnectedLinks, controller } = health.facts;
+  const { clients, disconnectedLinks, controller } = health.inputs;
   const isStuckToOtherReplica = (client: ClientId, replica: ReplicaId): boolean =>
     (controller?.heldClients ?? []).some(
       ({ clientId, replicaId, isReconnecting }) =>
@@ -109,7 +109,7 @@ export function findLeaderObstacle(
   health: ClusterHealth,
 ): "takeover" | "followers" | "reconnect" | "sticky" | undefined {
   const [leader] = health.leaders;
-  const { controller } = health.facts;
+  const { controller } = health.inputs;
   if (leader === undefined || !isResponsive(leader) || leader.term < (controller?.assignment.term ?? 0))
     return undefined;
   if (leader.takeover !== undefined) return "takeover";
@@ -121,7 +121,7 @@ export function findLeaderObstacle(
 
 /** True if a partition lets some of the clients write to the shard, but not all. */
 export function isPartlyReachable(health: ClusterHealth): boolean {
-  const { clients, disconnectedLinks } = health.facts;
+  const { clients, disconnectedLinks } = health.inputs;
   const writable = findWritableReplicas(health, "now");
   const servedClients = clients.filter(({ clientId }) =>
     writable.some(({ replicaId }) => isConnected(disconnectedLinks, clientId, replicaId)),
@@ -139,11 +139,11 @@ export function isUnreachableByClients(health: ClusterHealth): boolean {
 
 /** True if a partition separates a replica on one of `machines` from a replica that it may need to catch up from. */
 export function isCatchUpPartitioned(
-  { sharded, cluster, facts }: ShardedStoryContext,
+  { sharded, cluster, state }: ShardedStoryContext,
   machines: readonly MachineId[],
 ): boolean {
   return sharded.shards.some(({ replicas }, shard) => {
-    const health = assessShardHealth(sharded, shard, cluster, facts.clients);
+    const health = assessShardHealth(sharded, shard, cluster, state.clients);
     const sources = findCatchUpSources(health);
     const hostedReplicas = health.liveReplicas.filter((replica) =>
       machines.some((id) => id === replicas[slotOf(replica.replicaId)]?.machine),
@@ -156,7 +156,7 @@ export function isCatchUpPartitioned(
 
 /** Derives the input to every sharded story: the unavailable machines and shards. */
 export function createShardedStoryContext(
-  facts: ShardedStoryState,
+  state: ShardedStoryState,
   sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
 ): ShardedStoryContext {
@@ -164,13 +164,13 @@ export function createShardedStoryContext(
   return {
     sharded,
     cluster,
-    facts,
+    state,
     machines,
     deadMachines: machines.filter(({ isUp }) => !isUp),
     pausedMachines: machines.filter(({ isUp, isPaused }) => isUp && isPaused),
     isolatedMachines: findPartitionSides(sharded).slice(1).flat(),
     unwritableShards: sharded.shards
-      .map((_, shard) => ({ shard, health: assessShardHealth(sharded, shard, cluster, facts.clients) }))
+      .map((_, shard) => ({ shard, health: assessShardHealth(sharded, shard, cluster, state.clients) }))
       .filter(({ health }) => !acceptsClientWrites(health, "now")),
   };
 }
@@ -196,8 +196,8 @@ export function mapReplicasOnMachines(
 
 /** False if every leader that takes writes now will lose its lease, or stop for lack of followers. */
 function canSustainLeader(health: ClusterHealth): boolean {
-  const { config, rules, facts } = health;
-  if (facts.controller === undefined) return true;
+  const { config, rules, inputs } = health;
+  if (inputs.controller === undefined) return true;
   return findWritableReplicas(health, "now").some((leader) => {
     const storingIds = findStoringReplicas(health, leader);
     const keepsLease = config.controller?.lease === undefined || rules.canKeepLeading(storingIds, leader.replicaId);
@@ -226,7 +226,7 @@ function predictShardImpacts(
     if (!health.liveReplicas.some(isResponsive)) return "silent";
     if (acceptsClientWrites(health, "now") && canSustainLeader(health)) return "same";
     if (!acceptsClientWrites(health, "next")) return "stuck";
-    if (!hasController(cluster)) return health.facts.metadata ? "pauses" : "elects";
+    if (!hasController(cluster)) return health.inputs.metadata ? "pauses" : "elects";
     return keepsLeader(health) ? "adapts" : "appoints";
   });
 }

@@ -158,7 +158,7 @@ export function formatShardMapTitle(search: ShardMapSearch): readonly [string, s
   if (answer.outcome === "skipped") return ["The client skipped this search.", "It was overloaded."];
   const shards = capitalize(spellQuantity(probedShards.length, "shard"));
   const story = isShardPreview(answer) ? narrateShardPreview(answer) : undefined;
-  if (story !== undefined) return [story.sentence, story.reason];
+  if (story !== undefined) return [story.headline, story.reason];
   if (nearest.length === 0) return [`${shards} queried.`, `${capitalize(describeShardResponses(answer))}.`];
   const missedItems = nearest.filter(({ fault }) => fault !== undefined);
   const foundCount = nearest.length - missedItems.length;

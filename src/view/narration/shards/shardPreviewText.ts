@@ -1,7 +1,7 @@
 /** Describes the preview of a search across shards: which shards cannot answer, why, and what that costs. */
 import { plural } from "../../../base/formatText.ts";
 import { shardName } from "../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatList } from "../../store/format.ts";
 import type { MachineFault, PreviewPart, ShardPreview } from "../../store/shards/shardPreview.ts";
 import { spellNumber } from "../storyPhrases.ts";
@@ -57,7 +57,7 @@ export function formatAnsweringShards(preview: ShardPreview, count: number): str
 /** Follows "Preview:". `count` includes the shards that the search does not query. */
 export function describeShardPreview(preview: ShardPreview, count: number): string {
   const absentParts = listAbsentParts(preview);
-  const source = `${shownName(preview.client)} would hear from ${formatAnsweringShards(preview, count)}.`;
+  const source = `${displayName(preview.client)} would hear from ${formatAnsweringShards(preview, count)}.`;
   if (absentParts.length === 0) {
     const faults = describeFaults(preview.parts);
     return faults === "" ? source : `${source} ${faults}, but other replicas answer.`;
@@ -73,5 +73,5 @@ export function describeShardPreview(preview: ShardPreview, count: number): stri
 export function narrateShardPreview(preview: ShardPreview): Story | undefined {
   const absentParts = listAbsentParts(preview);
   if (absentParts.every(({ isWaiting }) => isWaiting)) return undefined;
-  return { sentence: `${describeAbsence(absentParts)}.`, reason: describeCost(preview) };
+  return { headline: `${describeAbsence(absentParts)}.`, reason: describeCost(preview) };
 }

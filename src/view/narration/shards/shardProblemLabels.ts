@@ -46,7 +46,7 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
   const leaderObstacle = findLeaderObstacle(health);
   if (leaderObstacle !== undefined) return LEADER_OBSTACLE_LABELS[leaderObstacle];
   if (isShardWritable(health) || isUnreachableByClients(health)) return "no client";
-  const { controller, metadata } = health.facts;
+  const { controller, metadata } = health.inputs;
   const running = listReplicaIds(health.liveReplicas.filter(isResponsive));
   if (metadata && running.length > 0 && !running.some((id) => metadata.connected.includes(id))) return "no metadata";
   if (controller !== undefined && running.length > 0) {
@@ -54,21 +54,21 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
     const obstacle = findControllerObstacle(controller, running);
     return obstacle === undefined ? "too few in sync" : obstacle === "leader" ? "out of sync" : "no controller";
   }
-  const { liveReplicas, total } = health;
+  const { liveReplicas, voterCount } = health;
   const maxAcks = Math.max(
     0,
     ...liveReplicas.map((replica) => countAvailableAcks(health, asNextLeader(health, replica))),
   );
-  if (metadata === undefined && (canElectWritableLeader(health) || maxAcks === total)) return "no leader";
+  if (metadata === undefined && (canElectWritableLeader(health) || maxAcks === voterCount)) return "no leader";
   // Replicas can also be up but unable to acknowledge, for example behind a partition.
-  return `${maxAcks} of ${total}${maxAcks === liveReplicas.length ? " up" : ""}`;
+  return `${maxAcks} of ${voterCount}${maxAcks === liveReplicas.length ? " up" : ""}`;
 }
 
 function labelReplicaProblem(health: ClusterHealth, replica: ReplicaSummary): string | undefined {
   if (!replica.alive) return undefined;
   if (replica.conditions.paused) return "paused";
   if (replica.conditions.refusesWrites && replica.role !== "leader") return "rejects";
-  const { controller } = health.facts;
+  const { controller } = health.inputs;
   if (controller !== undefined) {
     if (replica.role === "leader" && replica.replicaId !== controller.assignment.leader) return "deposed";
     return controller.connected.length > 0 && !controller.connected.includes(replica.replicaId)
@@ -98,7 +98,9 @@ export function diagnoseShards(
 ): readonly ShardProblems[] {
   return sharded.shards.map(({ replicas }, shard) => {
     const health = assessShardHealth(sharded, shard, cluster, clientSummaries);
-    const voters = replicas.map((_, slot) => health.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot));
+    const voters = replicas.map((_, slot) =>
+      health.inputs.replicas.find(({ replicaId }) => slotOf(replicaId) === slot),
+    );
     return {
       blockedReason: labelShardProblem(health),
       canCompleteWrites: isShardWritable(health),

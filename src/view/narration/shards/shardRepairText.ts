@@ -8,7 +8,7 @@ import { formatDuration } from "../../../base/formatTime.ts";
 import { replicaId, slotOf } from "../../../base/ids.ts";
 import { type Micros, toSeconds } from "../../../base/units.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
-import { healingTime } from "../../../model/protocol/config/effectiveConfig.ts";
+import { repairDelayOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ShardedClusterFrame, ShardFrame } from "../../../model/protocol/frame.ts";
 import { countVotesToElect } from "../../../model/protocol/replication/quorumSizes.ts";
 import type { MissingReplica, Rebuild } from "../../../model/protocol/shards/healing.ts";
@@ -68,11 +68,11 @@ export function describeUnderReplication(
   config: RunConfig,
   unavailableMachines: readonly MachineId[],
 ): string | undefined {
-  const repairDelay = healingTime({ ...config, shards: sharded.config });
+  const repairDelay = repairDelayOf({ ...config, shards: sharded.config });
   if (repairDelay === undefined) return undefined;
   const strengths = sharded.shards.map(({ quorumHealth }, shard) => ({ ...quorumHealth, name: shardName(shard) }));
   const underReplicated = strengths.filter(
-    ({ connectedVoters, voters }) => connectedVoters < Math.max(voters, config.cluster.replicaCount),
+    ({ connectedVoters, voterCount }) => connectedVoters < Math.max(voterCount, config.cluster.replicaCount),
   );
   if (underReplicated.length === 0) {
     const { length } = sharded.rebuilt.filter(({ from }) => unavailableMachines.includes(from));
@@ -87,7 +87,7 @@ export function describeUnderReplication(
     atRiskNames.length === 0
       ? `${capitalize(spellQuantity(underReplicated.length, "shard is", "shards are"))} missing a replica.`
       : `One more failure can stop ${areAllAtRisk ? "any shard" : formatList(atRiskNames, "or")}.`;
-  const hasUnreachableVoter = underReplicated.some(({ connectedVoters, voters }) => connectedVoters < voters);
+  const hasUnreachableVoter = underReplicated.some(({ connectedVoters, voterCount }) => connectedVoters < voterCount);
   return hasUnreachableVoter || sharded.rebuilds.length > 0
     ? `${riskText} ${describeUpcomingRepairs(sharded, repairDelay)}`
     : riskText;
@@ -109,7 +109,7 @@ export function predictRepairs(
   config: RunConfig,
   failingMachines: readonly MachineId[],
 ): RepairForecast | undefined {
-  const repairDelay = healingTime({ ...config, shards: sharded.config });
+  const repairDelay = repairDelayOf({ ...config, shards: sharded.config });
   if (repairDelay === undefined) return undefined;
   const placementState = getPlacementState(sharded);
   const { shards } = supposeShardedController(sharded, { stopped: failingMachines });
@@ -124,11 +124,11 @@ export function predictRepairs(
     const running = replicas.flatMap(({ alive, status, machine }, slot) =>
       alive && !status.conditions.paused && !failingMachines.some((id) => id === machine) ? [replicaId(slot + 1)] : [],
     );
-    const { voters = 0 } = sharded.shards[shard]?.quorumHealth ?? {};
+    const { voterCount = 0 } = sharded.shards[shard]?.quorumHealth ?? {};
     const isLearning = (rebuild: Rebuild) =>
       rebuild.shard === shard && rebuild.phase === "learns" && !failingMachines.includes(rebuild.to);
     const hasMajority =
-      voters - lostReplicas.length - sharded.rebuilds.filter(isLearning).length >= countVotesToElect(voters);
+      voterCount - lostReplicas.length - sharded.rebuilds.filter(isLearning).length >= countVotesToElect(voterCount);
     const obstacle = controller
       ? findControllerObstacle(controller, running)
       : hasMajority

@@ -10,15 +10,15 @@ function hasUrgentNews({ quorumHealth, leader, leaderships, counters, doomedWrit
   const lacksLeader = leader === undefined && leaderships.length > 0;
   const hasLoss = counters.acknowledgedWritesLost + doomedWrites > 0;
   return (
-    lacksLeader || hasLoss || quorumHealth.isBlocked === true || quorumHealth.connectedVoters < quorumHealth.voters
+    lacksLeader || hasLoss || quorumHealth.isBlocked === true || quorumHealth.connectedVoters < quorumHealth.voterCount
   );
 }
 
 /** A wrong vector keeps the headline. Otherwise a failure or a loss takes it. */
-export function narrateShardResult(state: ViewState, { sentence, reason, isWrong }: ResultStory): Story {
+export function narrateShardResult(state: ViewState, { headline, reason, isWrong }: ResultStory): Story {
   const urgentStory = !isWrong && state.sharded?.shards.some(hasUrgentNews) ? selectShardedStory(state) : undefined;
   return {
-    sentence: urgentStory?.sentence ?? sentence,
+    headline: urgentStory?.headline ?? headline,
     reason,
     ...(urgentStory?.warnsOfLoss && { warnsOfLoss: true }),
   };

@@ -18,16 +18,16 @@ export function assessShardedExperience(
   run: RunConfig,
   onlyShard?: number,
 ): ClientExperience {
-  const { sharded, cluster, facts } = context;
+  const { sharded, cluster, state } = context;
   const shards = onlyShard === undefined ? sharded.shards.map((_, shard) => shard) : [onlyShard];
   const shardReplicas = shards.flatMap((shard) => sharded.shards[shard]?.replicas ?? []);
   return {
     run,
     requests: ((onlyShard === undefined ? undefined : sharded.shards[onlyShard]) ?? sharded).requests,
-    now: facts.virtualNow,
+    now: state.virtualNow,
     changedAt: maxTime(sharded.commands.at(-1)?.at ?? ZERO, sharded.lastRestart?.to ?? ZERO),
     reactedAt: shards.map((shard) => sharded.shards[shard]?.reassignedAt ?? ZERO).reduce(maxTime, ZERO),
-    groups: shards.map((shard) => assessShardHealth(sharded, shard, cluster, facts.clients)),
+    groups: shards.map((shard) => assessShardHealth(sharded, shard, cluster, state.clients)),
     hosts: sharded.machines.flatMap(({ id, isUp, isPaused, utilization }) => {
       const conditions = shardReplicas.find(({ machine }) => machine === id)?.status.conditions;
       if (conditions === undefined || !isUp || isPaused) return [];
@@ -48,5 +48,5 @@ export function putShardedClientsFirst(story: Story, context: ShardedStoryContex
   if (clientsFirstStory !== story || story.explainedFailures === "writeOutage" || searches === undefined)
     return clientsFirstStory;
   const partial = putFailingClientsFirst(story, { ...experience, requests: { ...experience.requests, searches } });
-  return partial === story ? story : { ...partial, sentence: "Some searches are failing in at least one shard." };
+  return partial === story ? story : { ...partial, headline: "Some searches are failing in at least one shard." };
 }

@@ -40,21 +40,21 @@ function describeTimeout({ kind, shard, machine }: ShardCountdown): string {
 
 /** The next timeout in these shards. One fault starts it in several shards, so the button skips to the last of those. */
 function offerSkip(
-  { sharded, cluster, facts }: ShardedStoryContext,
+  { sharded, cluster, state }: ShardedStoryContext,
   shards?: readonly number[],
-): { readonly note: string; readonly step: StoryButton } | undefined {
+): { readonly note: string; readonly button: StoryButton } | undefined {
   const { election } = summarizeController(sharded)?.group ?? {};
   if (election !== undefined)
     return {
       note: `The controller's members elect one to lead it${cluster.controller?.keepsTimers ? "" : ", which restarts its timeouts"}.`,
-      step: createSkipButton(election, facts.virtualNow),
+      button: createSkipButton(election, state.virtualNow),
     };
   const shardCountdowns = listShardCountdowns(sharded).filter(({ shard }) => shards?.includes(shard) ?? true);
   const [first] = shardCountdowns;
   if (first === undefined || cluster.controller === undefined) return undefined;
   const roundEnd = first.endsAt + cluster.controller.pingInterval;
   const last = shardCountdowns.findLast(({ kind, endsAt }) => kind === first.kind && endsAt <= roundEnd) ?? first;
-  return { note: describeTimeout(first), step: createSkipButton(last, facts.virtualNow) };
+  return { note: describeTimeout(first), button: createSkipButton(last, state.virtualNow) };
 }
 
 /** Why a shard takes no writes although it has its leader; undefined if it has none, or nothing else is in the way. */
@@ -62,7 +62,7 @@ export function explainLeaderObstacle(shard: number, health: ClusterHealth): str
   const name = shardName(shard);
   switch (findLeaderObstacle(health)) {
     case "takeover":
-      return health.facts.controller
+      return health.inputs.controller
         ? `The new leader of ${name} refuses writes until its promotion is done.`
         : `The new leader of ${name} waits for its silent predecessor to time out.`;
     case "followers":
@@ -79,7 +79,7 @@ export function explainLeaderObstacle(shard: number, health: ClusterHealth): str
 /** Why a shard does not recover by itself. */
 function explainStop(shard: number, health: ClusterHealth): string {
   const name = shardName(shard);
-  const { controller } = health.facts;
+  const { controller } = health.inputs;
   const running = listReplicaIds(health.liveReplicas.filter(isResponsive));
   if (running.length === 0) return `No replica of ${name} is running.`;
   if (isUnreachableByClients(health)) return `The network separates the clients from ${name}.`;
@@ -93,9 +93,9 @@ function explainStop(shard: number, health: ClusterHealth): string {
     case "controller":
       return `Without the controller, ${name} can neither get a leader nor change its in-sync set.`;
     default:
-      return minFollowersOf(health.config) >= minimumInSync(health.config, health.total)
+      return minFollowersOf(health.config) >= minimumInSync(health.config, health.voterCount)
         ? `A leader of ${name} needs ${plural(minFollowersOf(health.config), "follower")} to accept writes.`
-        : `${name} needs ${minimumInSync(health.config, health.total)} working replicas in its in-sync set.`;
+        : `${name} needs ${minimumInSync(health.config, health.voterCount)} working replicas in its in-sync set.`;
   }
 }
 
@@ -112,10 +112,10 @@ export function explainStoppedShard(shard: number, health: ClusterHealth): strin
 /** Ends the story about shards that accept no writes. Undefined without a controller. */
 export function suggestControllerRecovery(
   context: ShardedStoryContext,
-): Pick<Story, "question" | "step" | "note" | "secondaryButton"> | undefined {
-  const { unwritableShards, facts } = context;
+): Pick<Story, "question" | "button" | "note" | "secondaryButton"> | undefined {
+  const { unwritableShards, state } = context;
   const [first] = unwritableShards;
-  if (first?.health.facts.controller === undefined) return undefined;
+  if (first?.health.inputs.controller === undefined) return undefined;
   const recoveringShards = unwritableShards.filter(({ health }) => acceptsClientWrites(health, "next"));
   const skip = offerSkip(
     context,
@@ -124,12 +124,12 @@ export function suggestControllerRecovery(
   const stoppedShard = unwritableShards.find((candidate) => !recoveringShards.includes(candidate));
   if (stoppedShard !== undefined) {
     const { shard, health } = stoppedShard;
-    const repair = health.facts.controller?.eligible.length === 0 ? undefined : pickBestRecoveryButton(context);
+    const repair = health.inputs.controller?.eligible.length === 0 ? undefined : pickBestRecoveryButton(context);
     return {
       question: "How can writes resume?",
-      step: repair ?? createShowShardButton(shard),
+      button: repair ?? createShowShardButton(shard),
       note: explainLeaderObstacle(shard, health) ?? explainStop(shard, health),
-      ...(skip && { secondaryButton: skip.step }),
+      ...(skip && { secondaryButton: skip.button }),
     };
   }
   if (skip !== undefined) return { question: "What happens when the time is up?", ...skip };
@@ -137,25 +137,25 @@ export function suggestControllerRecovery(
     question: "When do writes resume?",
     note: explainLeaderObstacle(first.shard, first.health) ?? describeRecovery(first.shard, first.health),
   };
-  return facts.isPlaying
+  return state.isPlaying
     ? waitSuggestion
-    : { ...waitSuggestion, step: { label: "Continue", action: { kind: "play" } } };
+    : { ...waitSuggestion, button: { label: "Continue", action: { kind: "play" } } };
 }
 
 /** Adds the next timeout to a story that is about something else. */
 export function withNextTimeout(story: Story, context: ShardedStoryContext, shard?: number): Story {
   const skip = offerSkip(context, shard === undefined ? undefined : [shard]);
-  return skip === undefined || story.step?.action.kind === "skip"
+  return skip === undefined || story.button?.action.kind === "skip"
     ? story
-    : { note: skip.note, secondaryButton: skip.step, ...story };
+    : { note: skip.note, secondaryButton: skip.button, ...story };
 }
 
 /** The story while a replaced leader still acknowledges writes. */
 export function narrateDeposedLeader(context: ShardedStoryContext): Story | undefined {
-  const { sharded, cluster, facts } = context;
+  const { sharded, cluster, state } = context;
   for (const [shard, { controller, replicas }] of sharded.shards.entries()) {
     if (controller === undefined) return undefined;
-    const deposedLeader = findWritableReplicas(assessShardHealth(sharded, shard, cluster, facts.clients), "now").find(
+    const deposedLeader = findWritableReplicas(assessShardHealth(sharded, shard, cluster, state.clients), "now").find(
       ({ replicaId, handsOverTo }) => replicaId !== controller.assignment.leader && handsOverTo === undefined,
     );
     const [formerLeader, current] = [deposedLeader?.replicaId, controller.assignment.leader].map(
@@ -171,12 +171,12 @@ export function narrateDeposedLeader(context: ShardedStoryContext): Story | unde
     return {
       explainedFailures: deposedLeader?.dropped ? "someFailures" : "strayRequests",
       ...(deposedLeader?.dropped && { warnsOfLoss: true }),
-      sentence: `${machineName(formerLeader)} still acts as the leader of shard ${shardName(shard)}.`,
+      headline: `${machineName(formerLeader)} still acts as the leader of shard ${shardName(shard)}.`,
       reason: deposedLeader?.dropped
         ? `${machineName(formerLeader)} has stopped waiting for silent followers. That puts its writes at risk, because ${machineName(current)} now leads.`
         : `The controller has appointed ${machineName(current)}. Any writes that ${machineName(formerLeader)} still acknowledges are at risk.`,
       question: "What happens to the old leader?",
-      step: pickBestRecoveryButton(context) ?? createShowShardButton(shard),
+      button: pickBestRecoveryButton(context) ?? createShowShardButton(shard),
     };
   }
   return undefined;
@@ -194,7 +194,7 @@ export function narrateControllerOutage(context: ShardedStoryContext): Story | u
   const baseStory =
     fault !== undefined
       ? {
-          sentence: pickFittingHeadline(
+          headline: pickFittingHeadline(
             `The controller ${describeControllerFault(fault)}. ${effect}`,
             `The controller ${describeControllerFault(fault)}.`,
           ),
@@ -204,7 +204,7 @@ export function narrateControllerOutage(context: ShardedStoryContext): Story | u
               : "Writes do not pass through it, but no shard can get a new leader or change its in-sync set.",
         }
       : silentMachine && {
-          sentence: `${machineName(silentMachine)} is disconnected from the controller.`,
+          headline: `${machineName(silentMachine)} is disconnected from the controller.`,
           reason: `${effect} The controller cannot tell a broken link from a failed machine.`,
         };
   return (
@@ -212,7 +212,7 @@ export function narrateControllerOutage(context: ShardedStoryContext): Story | u
       explainedFailures: "strayRequests",
       ...baseStory,
       question: "What happens after recovery?",
-      step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
+      button: pickBestRecoveryButton(context) ?? createShowShardButton(0),
     }
   );
 }

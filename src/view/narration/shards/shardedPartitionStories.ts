@@ -15,21 +15,21 @@ import { assessShardHealth, isPartlyReachable, type ShardedStoryContext } from "
 import { createShowShardButton, pickBestRecoveryButton } from "./shardedStoryButtons.ts";
 
 /** The sentence that replaces "All shards are available"; undefined if the clients would agree with that. */
-export function describeLimitedAccess({ sharded, cluster, facts }: ShardedStoryContext): string | undefined {
+export function describeLimitedAccess({ sharded, cluster, state }: ShardedStoryContext): string | undefined {
   const isPartial = sharded.shards.some((_, shard) =>
-    isPartlyReachable(assessShardHealth(sharded, shard, cluster, facts.clients)),
+    isPartlyReachable(assessShardHealth(sharded, shard, cluster, state.clients)),
   );
   return isPartial
     ? "Some clients cannot write."
-    : describeStalledClients({ clients: facts.clients, requests: sharded.requests });
+    : describeStalledClients({ clients: state.clients, requests: sharded.requests });
 }
 
 /** The story while an isolated leader acknowledges writes that its successor will not have, in any shard or in `onlyShard`. */
 export function narrateIsolatedLeaders(context: ShardedStoryContext, onlyShard?: number): Story | undefined {
-  const { sharded, cluster, facts } = context;
+  const { sharded, cluster, state } = context;
   const risky = sharded.shards.flatMap((_, shard) => {
     if (shard !== (onlyShard ?? shard)) return [];
-    const health = assessShardHealth(sharded, shard, cluster, facts.clients);
+    const health = assessShardHealth(sharded, shard, cluster, state.clients);
     const [leader, rivalLeader] = findWritableReplicas(health, "now");
     if (leader === undefined || rivalLeader !== undefined || !isWritingAtRisk(health, leader)) return [];
     return { shard, writers: listClientsReaching(health, leader) };
@@ -42,8 +42,8 @@ export function narrateIsolatedLeaders(context: ShardedStoryContext, onlyShard?:
   return {
     explainedFailures: "someFailures",
     warnsOfLoss: true,
-    sentence: pickFittingHeadline(
-      describeWritesAtRisk(first.writers, facts.clients.length, targetText),
+    headline: pickFittingHeadline(
+      describeWritesAtRisk(first.writers, state.clients.length, targetText),
       `New writes${targetText} are at risk.`,
     ),
     reason: joinReasonsIfShort(
@@ -51,6 +51,6 @@ export function narrateIsolatedLeaders(context: ShardedStoryContext, onlyShard?:
       "No replica that could take over receives these writes.",
     ),
     question: "What happens after recovery?",
-    step: pickBestRecoveryButton(context) ?? createShowShardButton(first.shard),
+    button: pickBestRecoveryButton(context) ?? createShowShardButton(first.shard),
   };
 }

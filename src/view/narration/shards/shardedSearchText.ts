@@ -39,10 +39,10 @@ export function omitsShards({ parts }: MergedAnswer): boolean {
 }
 
 /** The shards that answered, and the time: "27 ms: set by the slowest shard", "5 of 6 shards, no reply from D". */
-export function describeShardResponses({ parts, near, askedAt, endedAt, outcome }: MergedAnswer): string {
+export function describeShardResponses({ parts, near, startedAt, endedAt, outcome }: MergedAnswer): string {
   const [silentShards, omittedShards] = [nameShards(parts, "silent"), nameShards(parts, "omitted")];
   const countText = `${parts.length - silentShards.length - omittedShards.length} of ${parts.length} shards`;
-  const time = formatDuration(timeBetween(askedAt, endedAt));
+  const time = formatDuration(timeBetween(startedAt, endedAt));
   if (outcome === "skipped") return "skipped: the client was overloaded";
   if (silentShards.length === 0 && omittedShards.length > 0)
     return `${countText}, ${formatList(omittedShards)} silently left out`;
@@ -97,11 +97,11 @@ export function narrateSilentShards({ parts, outcome, missing, trueNearest }: Me
   const outcomeText = appearsComplete
     ? `${silentShards.length === 1 ? "was" : "were"} silently left out`
     : "did not reply";
-  const sentence = `${silentShards.length === 1 ? "Shard" : "Shards"} ${formatList(silentShards)} ${outcomeText}.`;
-  if (outcome === "none") return { sentence, reason: "The search failed." };
+  const headline = `${silentShards.length === 1 ? "Shard" : "Shards"} ${formatList(silentShards)} ${outcomeText}.`;
+  if (outcome === "none") return { headline, reason: "The search failed." };
   const count = missing.length === 0 ? "None" : capitalize(spellNumber(missing.length));
   const verb = missing.length > 1 ? "are" : "is";
-  return { sentence, reason: `${count} of the best ${spellNumber(trueNearest.length)} ${verb} missing.` };
+  return { headline, reason: `${count} of the best ${spellNumber(trueNearest.length)} ${verb} missing.` };
 }
 
 /** The quality of an answer for the client: "correct", "a stale version in B", "5 of 6 shards, no reply from D". */

@@ -72,7 +72,7 @@ interface KindSpecifics {
 
 const SPECIFICS_BY_KIND: Readonly<Record<ClusterKind, KindSpecifics>> = {
   led: {
-    victim: ({ facts }) => pickMachineToKill(facts),
+    victim: ({ state }) => pickMachineToKill(state),
     killKey: { key: "k" },
     writersText: " and its own leader",
     noLeaderReason: "They have no leader yet.",
@@ -115,9 +115,9 @@ function describeUnreachableShards({ unwritableShards, sharded }: ShardedStoryCo
 }
 
 /** Describes the shards that still accept writes. Empty if there are none. */
-function describeOtherShards({ unwritableShards, sharded, cluster, facts }: ShardedStoryContext): string {
+function describeOtherShards({ unwritableShards, sharded, cluster, state }: ShardedStoryContext): string {
   const partial = sharded.shards.filter((_, shard) =>
-    isPartlyReachable(assessShardHealth(sharded, shard, cluster, facts.clients)),
+    isPartlyReachable(assessShardHealth(sharded, shard, cluster, state.clients)),
   ).length;
   if (partial > 0) return `Only some clients can write to ${spellQuantity(partial, "other shard")}.`;
   const writableCount = sharded.shards.length - unwritableShards.length;
@@ -128,13 +128,13 @@ function describeOtherShards({ unwritableShards, sharded, cluster, facts }: Shar
 
 /** The story when some shards accept no writes. A shard that only lacks a leader recovers by itself. */
 function narrateUnavailableShards(context: ShardedStoryContext): Story {
-  const { unwritableShards, sharded, facts } = context;
+  const { unwritableShards, sharded, state } = context;
   const names = formatList(unwritableShards.map(({ shard }) => shardName(shard)));
   const writableCount = sharded.shards.length - unwritableShards.length;
   const unavailableText = describeUnavailableMachines(context);
   const isElecting = unwritableShards.every(({ health }) => acceptsClientWrites(health, "next"));
   const baseStory = {
-    sentence: pickFittingHeadline(
+    headline: pickFittingHeadline(
       writableCount === 0
         ? "No shard can accept writes."
         : `${unwritableShards.length === 1 ? "Shard" : "Shards"} ${names} cannot accept writes.`,
@@ -147,19 +147,19 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
       ) || explainUnavailableShards(context),
   };
   const first = unwritableShards[0]?.health;
-  const refusal = first && narrateMetadataOutage(first, facts.virtualNow, true);
+  const refusal = first && narrateMetadataOutage(first, state.virtualNow, true);
   if (refusal !== undefined)
     return {
       question: "How can writes resume?",
-      step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
+      button: pickBestRecoveryButton(context) ?? createShowShardButton(0),
       ...refusal,
     };
-  if (isElecting && first?.facts.metadata)
+  if (isElecting && first?.inputs.metadata)
     return {
       ...baseStory,
       question: "When do writes resume?",
       note: explainAwaitedExclusion(first, true),
-      ...(!facts.isPlaying && { step: PLAY_BUTTON }),
+      ...(!state.isPlaying && { button: PLAY_BUTTON }),
     };
   const withController = suggestControllerRecovery(context);
   if (withController !== undefined) return { ...baseStory, ...withController };
@@ -170,31 +170,31 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
         ...baseStory,
         question: "When do writes resume?",
         note: obstacleText,
-        ...(!facts.isPlaying && { step: PLAY_BUTTON }),
+        ...(!state.isPlaying && { button: PLAY_BUTTON }),
       };
     const question = "Who takes over?";
-    if (facts.isPlaying) return { ...baseStory, question, note: "The replicas are holding an election." };
-    return { ...baseStory, question, step: PLAY_BUTTON };
+    if (state.isPlaying) return { ...baseStory, question, note: "The replicas are holding an election." };
+    return { ...baseStory, question, button: PLAY_BUTTON };
   }
-  const step = pickBestRecoveryButton(context);
+  const button = pickBestRecoveryButton(context);
   const isBeyondRepair = sharded.missing.some(({ obstacle }) => obstacle === "majority");
   const note = isBeyondRepair ? { note: "A shard without a majority cannot rebuild its replicas." } : {};
-  if (step !== undefined) return { ...baseStory, question: "How can writes resume?", step, ...note };
+  if (button !== undefined) return { ...baseStory, question: "How can writes resume?", button, ...note };
   return {
     ...baseStory,
     question: "What is happening inside a shard?",
-    step: createShowShardButton(unwritableShards[0]?.shard ?? 0),
+    button: createShowShardButton(unwritableShards[0]?.shard ?? 0),
   };
 }
 
 /** The story when some machines are unavailable but every shard still accepts writes. */
 function narrateUnavailableMachines(context: ShardedStoryContext, unavailableText: string): Story {
-  const { deadMachines, isolatedMachines, pausedMachines, sharded, facts } = context;
+  const { deadMachines, isolatedMachines, pausedMachines, sharded, state } = context;
   const unavailableIds = new Set([...deadMachines, ...pausedMachines].map(({ id }) => id).concat(isolatedMachines));
   const isUnavailable = ({ machine }: ShardReplicaFrame) => machine !== undefined && unavailableIds.has(machine);
   const hit = sharded.shards.filter(({ replicas }) => replicas.some(isUnavailable)).length;
   const limitedAccessText = describeLimitedAccess(context);
-  const sentence = pickFittingHeadline(
+  const headline = pickFittingHeadline(
     `${unavailableText}. ${limitedAccessText ?? "All shards are available."}`,
     limitedAccessText ?? `All shards are available without ${plural(unavailableIds.size, "machine")}.`,
   );
@@ -208,58 +208,58 @@ function narrateUnavailableMachines(context: ShardedStoryContext, unavailableTex
   const exclusion =
     sharded.shards[0]?.metadata &&
     describeExclusion(
-      sharded.shards.map((_, shard) => assessShardHealth(sharded, shard, context.cluster, facts.clients)),
+      sharded.shards.map((_, shard) => assessShardHealth(sharded, shard, context.cluster, state.clients)),
       true,
     );
-  const repairText = facts.config && describeUnderReplication(sharded, facts.config, [...unavailableIds]);
+  const repairText = state.config && describeUnderReplication(sharded, state.config, [...unavailableIds]);
   const reason =
     unservedShards.length > 0
       ? `Every replica of ${formatList(unservedShards)} is separated from the other machines.`
       : (exclusion ?? repairText ?? spread);
   if (sharded.missing.some(({ obstacle }) => obstacle === "room") && canAddMachine(sharded)) {
-    const step = createCommandButton("Add a machine", { kind: "addMachine" });
-    return { sentence, reason, question: "Which replicas would a new machine get?", step };
+    const button = createCommandButton("Add a machine", { kind: "addMachine" });
+    return { headline, reason, question: "Which replicas would a new machine get?", button };
   }
   const next =
     unavailableIds.size === 1 && deadMachines.length === 1 ? createKillMachineButton(context, " too") : undefined;
-  if (next !== undefined) return { sentence, reason, question: "What if a second machine dies?", step: next };
+  if (next !== undefined) return { headline, reason, question: "What if a second machine dies?", button: next };
   return {
-    sentence,
+    headline,
     reason,
     question: "What happens after recovery?",
-    step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
+    button: pickBestRecoveryButton(context) ?? createShowShardButton(0),
   };
 }
 
 /** Partitions the machines into two halves. Each client stays with its own machine. */
-function createSplitButton({ machines, facts, sharded }: ShardedStoryContext): StoryButton {
+function createSplitButton({ machines, state, sharded }: ShardedStoryContext): StoryButton {
   const firstHalf = machines.slice(0, Math.floor(machines.length / 2)).map(({ id }) => id);
-  const clients = facts.clients.map(({ clientId }) => clientId);
+  const clients = state.clients.map(({ clientId }) => clientId);
   const secondHalf = machines.slice(firstHalf.length).map(({ id }) => id);
   const groups = [firstHalf, secondHalf].map((group) => withAttachedClients(group, clients, sharded));
   return createRealTimeButton("Partition the network", { kind: "partition", groups });
 }
 
-function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question" | "step"> {
+function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question" | "button"> {
   const { sharded } = context;
-  if (context.facts.randomFaults !== undefined)
+  if (context.state.randomFaults !== undefined)
     return {
       question: "Random faults are on. What if they stop?",
-      step: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
+      button: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
     };
   const hasExecutedAny = (...kinds: readonly string[]) =>
     sharded.commands.some(({ command }) => kinds.includes(command.kind));
   const first = createKillMachineButton(context);
   if (first !== undefined && !hasExecutedAny("crash"))
-    return { question: "What stops if one machine dies?", step: first };
+    return { question: "What stops if one machine dies?", button: first };
   if (hasController(context.cluster) && !hasExecutedAny("crashController"))
     return {
       question: "What stops if the controller dies?",
-      step: createCommandButton("Kill the controller", { kind: "crashController" }),
+      button: createCommandButton("Kill the controller", { kind: "crashController" }),
     };
   if (sharded.machines.length > 1 && !hasExecutedAny("partition", "isolate"))
-    return { question: "What if the network splits in half?", step: createSplitButton(context) };
-  return { question: "What is inside one shard?", step: createShowShardButton(0) };
+    return { question: "What if the network splits in half?", button: createSplitButton(context) };
+  return { question: "What is inside one shard?", button: createShowShardButton(0) };
 }
 
 /** The story after acknowledged writes were lost. */
@@ -280,7 +280,7 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
     mayDropFollowers(context.cluster) && lossy.every((shard) => context.sharded.shards[shard]?.wasSuccessorInSync);
   const verb = isPending ? "will lose" : "lost";
   return {
-    sentence: `${shardsText} ${verb} ${countText}.`,
+    headline: `${shardsText} ${verb} ${countText}.`,
     reason: withLateLosses(
       intactCount === 0
         ? lossy.length === lostPerShard.length
@@ -291,9 +291,9 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
       total,
     ),
     ...(mayDrop && withDroppingRemedy("Leaders may skip followers", context.cluster)),
-    ...compareModes(context.facts),
+    ...compareModes(context.state),
     question: "What is happening inside a shard?",
-    step: createShowShardButton(first),
+    button: createShowShardButton(first),
   };
 }
 
@@ -302,10 +302,10 @@ function narrateDelayedRepair({ sharded, cluster }: ShardedStoryContext): Story 
   const [first, reason] = [unrepairedShards[0], explainSlowCatchUp(cluster)];
   if (first === undefined || reason === undefined) return undefined;
   return {
-    sentence: `In ${spellQuantity(unrepairedShards.length, "shard")}, a replica is missing some writes.`,
+    headline: `In ${spellQuantity(unrepairedShards.length, "shard")}, a replica is missing some writes.`,
     reason,
     question: "What is happening inside a shard?",
-    step: createShowShardButton(first),
+    button: createShowShardButton(first),
   };
 }
 
@@ -322,7 +322,7 @@ function narrateHealthyShards(context: ShardedStoryContext): Story {
       ? `A search queries ${describeNprobe(sharded.config.nprobe)}.`
       : `Every write needs the schema from ${labelMember(leader, true)}, the metadata's leader.`;
   return {
-    sentence: `The data is split into ${spellQuantity(shards, "shard")} on ${spellQuantity(machines, "machine")}.`,
+    headline: `The data is split into ${spellQuantity(shards, "shard")} on ${spellQuantity(machines, "machine")}.`,
     reason: `Each shard has ${replicaCountText}${writersText}. ${detail}`,
     ...suggestExperiment(context),
   };
@@ -332,7 +332,7 @@ function narrateHealthyShards(context: ShardedStoryContext): Story {
 function offerShorterWait({
   sharded,
   cluster,
-  facts: { playbackRate = 1, virtualNow },
+  state: { playbackRate = 1, virtualNow },
 }: ShardedStoryContext): Pick<Story, "secondaryButton"> {
   const [next] = sharded.missing
     .filter(({ obstacle }) => obstacle === undefined)
@@ -361,17 +361,17 @@ export function narrateShardOverview(facts: ShardedStoryState): Story | undefine
 }
 
 /** An omission comes first, because nothing else on the screen would give it away. */
-function withOmittedShards(story: Story, { sharded: { omittedFor = [] }, facts }: ShardedStoryContext): Story {
+function withOmittedShards(story: Story, { sharded: { omittedFor = [] }, state }: ShardedStoryContext): Story {
   const names = omittedFor.flatMap((clients, shard) => (clients.length > 0 ? shardName(shard) : []));
   if (names.length === 0 || story.warnsOfLoss) return story;
-  const isSameForAllClients = omittedFor.every(({ length }) => length === 0 || length === facts.clients.length);
-  const sentence = isSameForAllClients
+  const isSameForAllClients = omittedFor.every(({ length }) => length === 0 || length === state.clients.length);
+  const headline = isSameForAllClients
     ? `Searches silently leave out ${names.length === 1 ? `shard ${names[0]}` : spellQuantity(names.length, "shard")}.`
     : "Searches silently leave out unreachable shards.";
   return {
     ...story,
-    sentence,
-    reason: `Clients are not told that items are missing. ${story.sentence}`,
+    headline,
+    reason: `Clients are not told that items are missing. ${story.headline}`,
   };
 }
 

@@ -75,7 +75,7 @@ function largestGroup(health: ClusterHealth): number {
 /** With a controller, it matters more which replicas are back than how many. */
 function scoreRecovery(health: ClusterHealth): number {
   const recoversUnaided =
-    (health.facts.controller ?? health.facts.metadata) !== undefined && acceptsClientWrites(health, "next");
+    (health.inputs.controller ?? health.inputs.metadata) !== undefined && acceptsClientWrites(health, "next");
   return largestGroup(health) + (recoversUnaided ? MAX_REPLICAS : 0);
 }
 
@@ -84,14 +84,14 @@ function scoreRecovery(health: ClusterHealth): number {
  * unavailable. If clients cannot reach a shard, always picks healing the network. A stopped controller comes next.
  */
 export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButton | undefined {
-  const { unwritableShards, sharded, cluster, facts } = context;
+  const { unwritableShards, sharded, cluster, state } = context;
   if (unwritableShards.some(({ health }) => isUnreachableByClients(health))) return HEAL_BUTTON;
   const controller = summarizeController(sharded);
   if (controller !== undefined && controller.status !== "up") return listControllerRepairs(controller)[0]?.step;
   const shards =
     unwritableShards.length > 0 ? unwritableShards.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
   const scoreRemedy = ({ stateAfter }: Remedy) =>
-    shards.reduce((sum, shard) => sum + scoreRecovery(assessShardHealth(stateAfter, shard, cluster, facts.clients)), 0);
+    shards.reduce((sum, shard) => sum + scoreRecovery(assessShardHealth(stateAfter, shard, cluster, state.clients)), 0);
   // Healing helps only if the partition separates replicas of an unavailable shard.
   const separatesReplicas = (shard: number) =>
     getShardBlockedLinks(sharded, shard).some(({ from, to }) => ![from, to].some(isClient));

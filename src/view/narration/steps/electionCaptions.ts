@@ -2,7 +2,7 @@
 import { plural } from "../../../base/formatText.ts";
 import { compareVersions } from "../../../model/protocol/item.ts";
 import type { RequestVote, VoteRefusal, VoteReply } from "../../../model/protocol/network/messages.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { nameReplicas } from "../following/captionPhrases.ts";
 import { describeNewTerm, describeObstacles, findEventOfKind, type LogContext, type Sentences } from "./stepPhrases.ts";
 
@@ -18,15 +18,18 @@ function narrateRefusal(
   request: RequestVote,
   reason: VoteRefusal,
 ): Sentences {
-  const { logEnd, votedFor, after } = log;
+  const { lastLogVersion, votedFor, after } = log;
   const refuses = `${actorName} refuses, because`;
   switch (reason) {
     case "logBehind":
-      return logEnd.term === request.lastLogTerm
-        ? [`${refuses} its log ends at ${logEnd.logIndex} and ${sender}'s at ${request.lastLogIndex}.`, LOG_RULE]
-        : [`${refuses} its last log term is ${logEnd.term} and ${sender}'s ${request.lastLogTerm}.`, LOG_RULE];
+      return lastLogVersion.term === request.lastLogTerm
+        ? [
+            `${refuses} its log ends at ${lastLogVersion.logIndex} and ${sender}'s at ${request.lastLogIndex}.`,
+            LOG_RULE,
+          ]
+        : [`${refuses} its last log term is ${lastLogVersion.term} and ${sender}'s ${request.lastLogTerm}.`, LOG_RULE];
     case "alreadyVoted": {
-      const choice = votedFor === undefined || votedFor === step.actor ? "itself" : shownName(votedFor);
+      const choice = votedFor === undefined || votedFor === step.actor ? "itself" : displayName(votedFor);
       return [
         `${actorName} refuses ${sender}, because it voted for ${choice} in term ${request.term}.`,
         "A replica votes once in each term.",
@@ -60,11 +63,12 @@ function narrateVoteRequest(context: LogContext, request: RequestVote): Sentence
       `${actorName} ignores ${sender}'s vote request.`,
       config.rules.checkQuorum && "With check-quorum, a replica ignores candidates while it leads or hears a leader.",
     ];
-  const isBehind = compareVersions({ term: request.lastLogTerm, logIndex: request.lastLogIndex }, log.logEnd) < 0;
+  const isBehind =
+    compareVersions({ term: request.lastLogTerm, logIndex: request.lastLogIndex }, log.lastLogVersion) < 0;
   const comparison =
-    request.lastLogTerm === log.logEnd.term
-      ? `${sender}'s log ends at ${request.lastLogIndex} and ${actorName}'s at ${log.logEnd.logIndex}`
-      : `${sender}'s last log term is ${request.lastLogTerm} and ${actorName}'s ${log.logEnd.term}`;
+    request.lastLogTerm === log.lastLogVersion.term
+      ? `${sender}'s log ends at ${request.lastLogIndex} and ${actorName}'s at ${log.lastLogVersion.logIndex}`
+      : `${sender}'s last log term is ${request.lastLogTerm} and ${actorName}'s ${log.lastLogVersion.term}`;
   return [
     `${actorName} ${request.preVote ? "would vote" : "votes"} for ${sender} in term ${request.term}.`,
     `${comparison}, ${isBehind ? "but the log check is off" : `so ${sender} is not behind`}.`,

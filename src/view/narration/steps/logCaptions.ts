@@ -43,9 +43,9 @@ function narrateRefusal(context: LogContext, request: Append, reply: AppendReply
       MATCH_RULE,
     ];
   if (reply.needsSnapshot) return [`${refuses} it has no log to continue.`, "It needs a snapshot."];
-  if (prevLogIndex > log.logEnd.logIndex)
+  if (prevLogIndex > log.lastLogVersion.logIndex)
     return [
-      `${refuses} its log ends at ${log.logEnd.logIndex}, before ${prevLogIndex}.`,
+      `${refuses} its log ends at ${log.lastLogVersion.logIndex}, before ${prevLogIndex}.`,
       `${sender} wants to continue after entry ${prevLogIndex}, which would leave a gap.`,
     ];
   return [`${refuses} it has compacted entry ${prevLogIndex}.`, "Only later entries can be compared."];
@@ -124,7 +124,7 @@ export function narrateLogStep(context: LogContext): Sentences | undefined {
   if (received?.content.kind === "writeRequest" && stored !== undefined)
     return [
       `${actorName} appends ${sender}'s write to its log as ${stored}.`,
-      log.after.commitIndex === log.logEnd.logIndex && "It commits the entry at once.",
+      log.after.commitIndex === log.lastLogVersion.logIndex && "It commits the entry at once.",
       ...describeOutput(context),
     ];
   if (

@@ -3,7 +3,7 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { selectStoryHistory } from "../storyHistory.ts";
 
 /** For each item that has lost an acknowledged write before the playhead, the time of its last loss. */
-export function findLossTimes(state: Pick<ViewState, "feed" | "extent">): ReadonlyMap<string, Micros> {
+export function findLossTimes(state: Pick<ViewState, "eventFeed" | "extent">): ReadonlyMap<string, Micros> {
   return new Map(
     selectStoryHistory(state).events.flatMap(({ at, fact }) =>
       fact.kind === "writeLost" ? [[fact.id, at] as const] : [],

@@ -33,12 +33,12 @@ function createQuorumReplayButton({ history, config }: StoryContext): StoryButto
   const { at } = cause.event;
   const quorumSize = defaultQuorumSize(config.replicaCount);
   const label = `Replay with a quorum of ${quorumSize}`;
-  return { label, action: { kind: "again", at, quorumSize } };
+  return { label, action: { kind: "replayWithQuorum", at, quorumSize } };
 }
 
 /** The verdict on acknowledged writes that are lost, or that the leader lacks. */
-function findDurabilityVerdict({ facts }: StoryContext): Verdict | undefined {
-  return facts.verdicts.find(({ name }) => name === "AcknowledgedWritesKept");
+function findDurabilityVerdict({ state }: StoryContext): Verdict | undefined {
+  return state.verdicts.find(({ name }) => name === "AcknowledgedWritesKept");
 }
 
 /** Asks how the loss could have been prevented, or how it happened despite a majority quorum. */
@@ -47,15 +47,15 @@ function suggestNextStep(context: StoryContext, holder: ReplicaId | undefined): 
   // The settings may have changed since the writes were acknowledged.
   const requiredAcks = findDurabilityVerdict(context)?.requiredAcks ?? replicasToAcknowledge(config);
   const extraAcks = defaultQuorumSize(config.replicaCount) - requiredAcks;
-  const step =
+  const button =
     createQuorumReplayButton(context) ??
     (keepsWritesOnFailover(config) ? undefined : createMajorityQuorumButton(config));
-  if (extraAcks > 0 && step !== undefined) {
+  if (extraAcks > 0 && button !== undefined) {
     if (requiredAcks === 1 && holder !== undefined)
-      return { subjectId: holder, question: `What if ${nameOf(holder)} had waited?`, step };
+      return { subjectId: holder, question: `What if ${nameOf(holder)} had waited?`, button };
     return {
       question: `What if writes had waited for ${spellNumber(extraAcks)} more ${extraAcks === 1 ? "replica" : "replicas"}?`,
-      step,
+      button,
     };
   }
   const lossEvent = findRecentLoss(history);
@@ -66,7 +66,7 @@ function suggestNextStep(context: StoryContext, holder: ReplicaId | undefined): 
 export function offerShowLoss(context: StoryContext): Pick<Story, "secondaryButton"> {
   const durabilityVerdict = findDurabilityVerdict(context);
   if (durabilityVerdict?.at === undefined || durabilityVerdict.sequence === undefined) return {};
-  return { secondaryButton: { label: "Show me", action: { kind: "showBreak", verdict: durabilityVerdict.name } } };
+  return { secondaryButton: { label: "Show me", action: { kind: "showViolation", verdict: durabilityVerdict.name } } };
 }
 
 /** Finds the leader elected while `holder`, the only replica with the lost writes, was unavailable. */
@@ -80,20 +80,23 @@ function findSuccessor({ history }: StoryContext, holder: ReplicaId): ReplicaId 
 /**
  * What the stage keeps showing during this story: the partition that caused the loss, and the number of lost writes.
  */
-function buildLossTrace({ history, facts, losses }: StoryContext, holder: ReplicaId | undefined): Pick<Story, "trace"> {
+function buildLossTrace(
+  { history, state, losses }: StoryContext,
+  holder: ReplicaId | undefined,
+): Pick<Story, "stageMarks"> {
   const cause = history.executedCommands.findLast(
     ({ command }) => isPartitionCommand(command) || command.kind === "crash",
   );
   const healedGroups =
     cause !== undefined && isPartitionCommand(cause.command)
-      ? getHealedPartition(history, facts.disconnectedLinks)
+      ? getHealedPartition(history, state.disconnectedLinks)
       : undefined;
   // While some log still has the lost writes, the stage crosses them out there, and needs no other mark.
   const hidesLostWrites = holder === undefined || losses.doomed > 0;
   const lostWrites = hidesLostWrites ? undefined : { from: holder, count: losses.total };
   if (healedGroups === undefined && lostWrites === undefined) return {};
   return {
-    trace: {
+    stageMarks: {
       ...(healedGroups === undefined ? {} : { healedGroups }),
       ...(lostWrites === undefined ? {} : { lostWrites }),
     },
@@ -115,7 +118,7 @@ function explainSharedLoss(
 
 /** The story for writes that no replica will keep, from just before their rollback on. */
 function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof suggestNextStep): Story {
-  const { pending } = classifyLosses(context.facts);
+  const { pending } = classifyLosses(context.state);
   const lostCount = pending || context.losses.total;
   const heldBy = findDurabilityVerdict(context)?.heldBy;
   const holder = heldBy?.length === 1 ? heldBy[0] : undefined;
@@ -124,18 +127,18 @@ function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof sugge
   const successor = holder === undefined ? undefined : findSuccessor(context, holder);
 
   return {
-    sentence: `${formatWriteCount(lostCount, "acknowledged")} ${outcomeText}.`,
+    headline: `${formatWriteCount(lostCount, "acknowledged")} ${outcomeText}.`,
     showsLogTerms: true,
     ...buildLossTrace(context, holder),
     reason:
-      attributeLosses(context.facts, pending > 0 ? "atRisk" : "lost") ??
+      attributeLosses(context.state, pending > 0 ? "atRisk" : "lost") ??
       (holder === undefined
-        ? (describeLateLosses(context.facts.requests, lostCount) ??
+        ? (describeLateLosses(context.state.requests, lostCount) ??
           explainSharedLoss(context, heldBy, pronoun) ??
           ACKNOWLEDGED_TEXT)
         : withLateLosses(
             `Only ${nameOf(holder)} ${hasOrHad} ${pronoun}${successor === undefined ? "" : ", and the new leader's log wins"}.`,
-            context.facts.requests,
+            context.state.requests,
             lostCount,
           )),
     ...offerShowLoss(context),
@@ -145,13 +148,13 @@ function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof sugge
 
 /** The story for writes that the leader is missing but that an unavailable replica still has. */
 function narrateWritesPendingRollback(
-  { losses, facts }: StoryContext,
+  { losses, state }: StoryContext,
   leader: ReplicaSummary,
   holders: readonly ReplicaSummary[],
 ): Story {
   const first = assertDefined(holders[0], "a replica with the writes");
   const names = formatReplicaNames(holders);
-  const lateLossText = describeLateLosses(facts.requests, losses.total);
+  const lateLossText = describeLateLosses(state.requests, losses.total);
   // The count of late acknowledgements includes earlier losses, which this story leaves out.
   const acknowledgedText =
     lateLossText === undefined
@@ -162,12 +165,12 @@ function narrateWritesPendingRollback(
   const pronoun = losses.doomed === 1 ? "it" : "them";
   return {
     explainedFailures: "someFailures",
-    sentence: `The new leader ${nameOf(leader.replicaId)} is missing ${formatWriteCount(losses.doomed, "acknowledged")}.`,
+    headline: `The new leader ${nameOf(leader.replicaId)} is missing ${formatWriteCount(losses.doomed, "acknowledged")}.`,
     showsLogTerms: true,
     reason: `Only ${names} ${hasOrHave(holders)} ${pronoun}. ${acknowledgedText}`,
     question: `Can ${names} bring ${pronoun} back?`,
     subjectId: first.replicaId,
-    step: isResponsive(first) ? createHealButton() : createRecoverButton(first),
+    button: isResponsive(first) ? createHealButton() : createRecoverButton(first),
   };
 }
 
@@ -177,14 +180,14 @@ export function narrateLostWrites(
   leader: ReplicaSummary,
   suggestRemedy = suggestNextStep,
 ): Story | undefined {
-  const { facts, health, losses, history } = context;
+  const { state, health, losses, history } = context;
   if (losses.doomed > 0) {
-    const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
+    const holders = state.replicas.filter(({ doomedCount }) => doomedCount > 0);
     const reachableReplicas = findReachableReplicas(health, leader);
     const isHolderReachable = holders.some((holder) => isResponsive(holder) && reachableReplicas.includes(holder));
     // A replica discards these writes as soon as it hears from the new leader.
     // Once some of them are gone for good, the counters call them all lost.
-    if (isHolderReachable || classifyLosses(facts).pending === 0) return narratePermanentLoss(context, suggestRemedy);
+    if (isHolderReachable || classifyLosses(state).pending === 0) return narratePermanentLoss(context, suggestRemedy);
     if (holders.length > 0) return narrateWritesPendingRollback(context, leader, holders);
   }
   return findRecentLoss(history) === undefined ? undefined : narratePermanentLoss(context, suggestRemedy);

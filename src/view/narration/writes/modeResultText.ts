@@ -25,54 +25,54 @@ function summarizeMode(result: ModeResult): string {
 const MAX_MODES_IN_REASON = 2;
 
 /** The current mode's result as a headline, with the other modes' results below it. Undefined without a comparison. */
-export function compareModes(facts: ModeFacts): Pick<Story, "sentence" | "reason"> | undefined {
+export function compareModes(facts: ModeFacts): Pick<Story, "headline" | "reason"> | undefined {
   const modes = selectComparedModes(facts);
   const current = modes.at(-1);
   if (current === undefined) return undefined;
   const otherModes = rankOtherModes(modes);
   return {
-    sentence: summarizeMode(current),
+    headline: summarizeMode(current),
     reason: otherModes.slice(0, MAX_MODES_IN_REASON).map(summarizeMode).join(" "),
   };
 }
 
 /** Reports the replay that a switch has made, until the user's next command. The counters may leave it out. */
-export function describeReplay({ facts, history }: StoryContext): string | undefined {
-  const change = facts.currentBranch?.modeSwitch;
-  if (change?.replayed === undefined || facts.virtualNow < change.at) return undefined;
+export function describeReplay({ state, history }: StoryContext): string | undefined {
+  const change = state.currentBranch?.modeSwitch;
+  if (change?.replayed === undefined || state.virtualNow < change.at) return undefined;
   if ((history.executedCommands.at(-1)?.event.at ?? 0) > change.at) return undefined;
   const countingNote =
-    selectComparedModes(facts).at(-1)?.replay === "excluded" ? " Later faults are counted separately." : "";
+    selectComparedModes(state).at(-1)?.replay === "excluded" ? " Later faults are counted separately." : "";
   return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}${countingNote}`;
 }
 
 /** Sums up the experiment that a heal has ended. A restart has its own story, unless an earlier mode lost writes. */
-export function compareModesAfterRepair(context: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
-  const { facts, history } = context;
+export function compareModesAfterRepair(context: StoryContext): Pick<Story, "headline" | "reason"> | undefined {
+  const { state, history } = context;
   const last = history.executedCommands.at(-1)?.command.kind;
-  const hasEnded = last === "heal" || (last === "restart" && attributeLosses(facts, "lost") !== undefined);
-  const change = facts.currentBranch?.modeSwitch;
+  const hasEnded = last === "heal" || (last === "restart" && attributeLosses(state, "lost") !== undefined);
+  const change = state.currentBranch?.modeSwitch;
   // The replay of one fault with a quorum has its own story, and the verdict compares the modes.
   const isQuorumReplay =
-    change?.to === "quorum" && change.replayed === undefined && facts.modes?.at(-1)?.mode === "quorum";
+    change?.to === "quorum" && change.replayed === undefined && state.modeResults?.at(-1)?.mode === "quorum";
   if (!hasEnded || isQuorumReplay) return undefined;
   const reason = describeReplay(context);
-  return reason === undefined ? compareModes(facts) : { sentence: "The run was replayed in the new mode.", reason };
+  return reason === undefined ? compareModes(state) : { headline: "The run was replayed in the new mode.", reason };
 }
 
 /** Names the modes that acknowledged the writes with this `lossKind`. Undefined if all belong to the current mode. */
-export function attributeLosses({ modes = [] }: ModeFacts, lossKind: "lost" | "atRisk"): string | undefined {
-  const lossy = modes.filter((mode) => mode[lossKind] > 0);
+export function attributeLosses({ modeResults = [] }: ModeFacts, lossKind: "lost" | "atRisk"): string | undefined {
+  const lossy = modeResults.filter((mode) => mode[lossKind] > 0);
   const [first, second] = lossy;
-  if (first === undefined || first === modes.at(-1)) return undefined;
+  if (first === undefined || first === modeResults.at(-1)) return undefined;
   const subject = second === undefined && first[lossKind] === 1 ? "It was" : "They were";
   return `${subject} acknowledged in ${formatList(lossy.map(({ mode }) => mode))} mode.`;
 }
 
 /** For example "asynchronous mode", if all lost writes belong to modes other than the current one. */
-export function nameEarlierLossModes({ modes = [] }: ModeFacts): string | undefined {
-  const lossy = modes.filter(({ lost, atRisk }) => lost + atRisk > 0);
-  if (lossy.length === 0 || lossy.at(-1) === modes.at(-1)) return undefined;
+export function nameEarlierLossModes({ modeResults = [] }: ModeFacts): string | undefined {
+  const lossy = modeResults.filter(({ lost, atRisk }) => lost + atRisk > 0);
+  if (lossy.length === 0 || lossy.at(-1) === modeResults.at(-1)) return undefined;
   return lossy.length === 1 ? `${lossy[0]?.mode} mode` : "an earlier mode";
 }
 

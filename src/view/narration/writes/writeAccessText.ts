@@ -22,10 +22,10 @@ export function describeStalledClients({ clients, requests }: ClientFacts): stri
   return clients.length === 1 ? "The client is stalled." : "Most clients are stalled.";
 }
 
-export function listClientsReaching({ facts }: ClusterHealth, { replicaId }: ReplicaSummary): readonly ClientId[] {
-  return facts.clients
+export function listClientsReaching({ inputs }: ClusterHealth, { replicaId }: ReplicaSummary): readonly ClientId[] {
+  return inputs.clients
     .map(({ clientId }) => clientId)
-    .filter((id) => isConnected(facts.disconnectedLinks, id, replicaId));
+    .filter((id) => isConnected(inputs.disconnectedLinks, id, replicaId));
 }
 
 function nameWriters(writers: readonly ClientId[]): string {
@@ -50,12 +50,12 @@ export function describeWritesAtRisk(writers: readonly ClientId[], clientCount: 
 
 /** For a leader that can acknowledge writes. A minority of clients beside a follower does not change the headline. */
 export function describeWrites(
-  { health, facts }: { readonly health: ClusterHealth; readonly facts: ClientFacts },
+  { health, state }: { readonly health: ClusterHealth; readonly state: ClientFacts },
   leader: ReplicaSummary,
 ): string {
-  const { length } = facts.clients;
+  const { length } = state.clients;
   const writers = listClientsReaching(health, leader);
   if (writers.length === 0 && length > 0) return "No client can write.";
   const isTypical = writers.length === length || (2 * writers.length > length && health.leaders.length === 1);
-  return isTypical ? (describeStalledClients(facts) ?? WRITES_CONTINUE) : `${nameWriters(writers)} can write.`;
+  return isTypical ? (describeStalledClients(state) ?? WRITES_CONTINUE) : `${nameWriters(writers)} can write.`;
 }

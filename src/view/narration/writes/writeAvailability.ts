@@ -31,7 +31,7 @@ const WRITE_AVAILABILITY: Readonly<Record<ClusterKind, WriteAvailability>> = {
   // Any running replica may hold hints for another, and a sharded frame does not say which does.
   leaderless: {
     now: findWritableCoordinators,
-    next: (health) => (health.facts.metadata ? findWritableCoordinators(health, health.rules) : []),
+    next: (health) => (health.inputs.metadata ? findWritableCoordinators(health, health.rules) : []),
     sources: ({ liveReplicas }) => liveReplicas,
   },
 };
@@ -55,16 +55,16 @@ export function findCatchUpSources(health: ClusterHealth): readonly ReplicaSumma
 }
 
 /** `shardReplica` as it would be after it had won the next election. */
-export function asNextLeader({ facts }: ClusterHealth, shardReplica: ReplicaSummary): ReplicaSummary {
+export function asNextLeader({ inputs }: ClusterHealth, shardReplica: ReplicaSummary): ReplicaSummary {
   return {
     ...shardReplica,
     role: "leader",
-    term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1),
+    term: term(Math.max(...inputs.replicas.map((replica) => replica.term)) + 1),
   };
 }
 
 function findNextLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
-  const { controller } = health.facts;
+  const { controller } = health.inputs;
   const connectedIds = controller?.connectedAfterElection ?? controller?.connected;
   const keptLeader = health.leaders.find(
     (leader) =>

@@ -22,7 +22,7 @@ function medianLatency(saves: readonly WriteSample[]): Micros | undefined {
  * Compares these clients' first writes after the last command or election with their last writes before that command.
  */
 export function compareWriteLatency(
-  { facts, history }: StoryContext,
+  { state, history }: StoryContext,
   selectedClients: readonly ClientSummary[],
 ): LatencyComparison {
   const changedAt = history.executedCommands.at(-1)?.event.at ?? ZERO;
@@ -31,7 +31,7 @@ export function compareWriteLatency(
   const lastEventAt = history.events.at(-1)?.at ?? ZERO;
   const writesBefore: WriteSample[] = [];
   const writesSince: WriteSample[] = [];
-  for (const write of facts.lanes.writes) {
+  for (const write of state.lanes.writes) {
     if (write.at > lastEventAt || writesSince.length === SAMPLE_SIZE) break;
     if (!selectedClients.some(({ clientId }) => clientId === write.client)) continue;
     if (write.at <= changedAt) writesBefore.push(write);

@@ -3,7 +3,7 @@
 import { formatDuration } from "../../../base/formatTime.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import { listAwaitedReplicas, type Receipt } from "../../../model/protocol/requests/receipt.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import { filterVoters } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
@@ -46,7 +46,7 @@ export function describeReceiptOutcome(receipt: Receipt, state: ReceiptState = g
 /** A write in words, such as "c1 writes Rain jacket". */
 export function describeReceiptRequest({ clientId, operation }: Receipt): string {
   const operationText = operation.kind === "put" ? `writes ${operation.payload.name}` : `deletes ${operation.id}`;
-  return `${shownName(clientId)} ${operationText}`;
+  return `${displayName(clientId)} ${operationText}`;
 }
 
 /**

@@ -6,7 +6,7 @@ import type { ControllerCondition } from "../../../model/protocol/controller/con
 import { countUnitedMembers } from "../../../model/protocol/controller/controllerPrediction.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { machineName } from "../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 
 export const CONDITION_LABELS: Readonly<Record<ControllerCondition, string>> = {
   up: "running",
@@ -34,8 +34,8 @@ export function explainLostMajority(group: ControllerGroupView): string {
 
 /** A member on a data machine has that machine's name, and any other member its number. */
 export function labelMember(address: Address, isSharded: boolean): string {
-  if (!isReplica(address)) return shownName(address).replace("controller", "#");
-  return isSharded ? machineName(address) : shownName(address);
+  if (!isReplica(address)) return displayName(address).replace("controller", "#");
+  return isSharded ? machineName(address) : displayName(address);
 }
 
 /** The "successor" will lead once the election ends. A member that is "away" has stopped or is cut off from it. */

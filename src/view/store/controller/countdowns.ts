@@ -9,21 +9,21 @@ import type { RunState } from "../runState.ts";
 const MESSAGES_UNTIL_EFFECT = 8;
 
 /** A wait that the user can skip: a countdown, an election among the controller's members or a takeover. */
-export type Wait = Pick<Countdown, "endsAt">;
+export type SkippableWait = Pick<Countdown, "endsAt">;
 
 /** The countdown or election that ends first, in any shard. */
 export function findNextCountdown({
   controller,
   metadata,
   sharded,
-}: Partial<Pick<RunState, "controller" | "metadata" | "sharded">>): Wait | undefined {
+}: Partial<Pick<RunState, "controller" | "metadata" | "sharded">>): SkippableWait | undefined {
   if (metadata !== undefined) return metadata.group.election;
   return (sharded?.shards ?? [{ controller }])
     .flatMap(({ controller: frame }) => [...(frame?.countdowns ?? []), frame?.group?.election ?? []].flat())
     .sort((a, b) => a.endsAt - b.endsAt)[0];
 }
 
-export function findSkipTarget({ cluster, network }: RunConfig, { endsAt }: Wait): Micros {
+export function findSkipTarget({ cluster, network }: RunConfig, { endsAt }: SkippableWait): Micros {
   const messages = Math.round(MESSAGES_UNTIL_EFFECT * meanLatency(network.quality.latency));
   return addTime(endsAt, micros(cluster.heartbeatInterval + messages));
 }

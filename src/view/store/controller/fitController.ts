@@ -10,11 +10,11 @@ function fitMembers(members: Members, exists: (site: MemberSite) => boolean): Me
   return members.some(exists) ? members.map((site) => (exists(site) ? site : { zone: undefined })) : undefined;
 }
 
-export function fitController(config: RunConfig): RunConfig {
+export function adaptController(config: RunConfig): RunConfig {
   const { cluster, shards } = config;
   if (cluster.metadata !== undefined && (cluster.metadata.firstMember ?? 0) > memberCount(config)) {
     const { firstMember: _, ...metadata } = cluster.metadata;
-    return fitController({ ...config, cluster: { ...cluster, metadata } });
+    return adaptController({ ...config, cluster: { ...cluster, metadata } });
   }
   if (cluster.controller === undefined) return config;
   const { region, members: sites, firstMember, minFollowers = 0, ...settings } = cluster.controller;

@@ -4,14 +4,14 @@ import { type ClusterEvent, isKeyEvent } from "../../../model/protocol/events/ev
 import type { RunState } from "../runState.ts";
 import { findRepeatedElections } from "./electionEvents.ts";
 
-type EventHistory = Pick<RunState, "feed" | "lanes">;
+type EventHistory = Pick<RunState, "eventFeed" | "lanes">;
 
 /** Lists key events chronologically. Those too old for the feed come from the timeline's marks. */
-function listKeyEvents({ feed, lanes }: EventHistory): readonly ClusterEvent[] {
-  const first = feed[0]?.sequence ?? Number.POSITIVE_INFINITY;
+function listKeyEvents({ eventFeed, lanes }: EventHistory): readonly ClusterEvent[] {
+  const first = eventFeed[0]?.sequence ?? Number.POSITIVE_INFINITY;
   const older = lanes.marks.map(({ event }) => event).filter((event) => event.sequence < first && isKeyEvent(event));
-  const repeated = findRepeatedElections(feed);
-  const keyEvents = [...older, ...feed.filter((event) => isKeyEvent(event) && !repeated.has(event))];
+  const repeated = findRepeatedElections(eventFeed);
+  const keyEvents = [...older, ...eventFeed.filter((event) => isKeyEvent(event) && !repeated.has(event))];
   return keyEvents.filter((event, index) => !isTimeout(event) || !followsTimeout(event, keyEvents[index - 1]));
 }
 

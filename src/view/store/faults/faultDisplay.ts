@@ -11,7 +11,7 @@ import {
   isControllerCommand,
 } from "../../../model/protocol/faults/faultTable.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatAddress, formatNames, formatPercent } from "../format.ts";
 import type { MarkKind } from "../runState.ts";
 
@@ -147,7 +147,7 @@ export const FAULT_DISPLAY: { readonly [Kind in FaultKind]: FaultDisplay<Kind> }
 };
 
 function nameTarget(command: FaultCommand): string {
-  if ("replicaId" in command) return shownName(command.replicaId);
+  if ("replicaId" in command) return displayName(command.replicaId);
   if ("from" in command) return `the link from ${formatAddress(command.from)} to ${formatAddress(command.to)}`;
   if (!isControllerCommand(command)) return "the network";
   return command.member === undefined ? "the controller" : `member #${command.member} of the controller`;

@@ -42,7 +42,7 @@ export interface ClientAudience {
   readonly name: string;
   /** The name of the replica that the client queries, or an empty string. */
   readonly server: string;
-  readonly phones: number;
+  readonly phoneCount: number;
   readonly sees: "fresh" | "old" | "nothing";
   /** The price that this client shows for the featured product. Empty if it does not show the product. */
   readonly price: string;
@@ -76,7 +76,7 @@ export interface ClassSessionState {
   /** The addresses of the phones' page, one for each network. The projector shows the first. */
   readonly addresses: readonly string[];
   /** The number of phones seen in the last ten minutes. */
-  readonly here: number;
+  readonly phoneCount: number;
   readonly isDoorOpen: boolean;
   /** True while the join code fills the screen. */
   readonly showsCode: boolean;
@@ -107,7 +107,7 @@ export interface Lecture {
   readonly id: LectureId;
   readonly isBlack: boolean;
   /** Real time, in milliseconds since 1970, at which the lecture began. */
-  readonly began: number;
+  readonly beganAt: number;
   /** The lesson being presented, and its start in Unix milliseconds. */
   readonly timedLesson: { readonly lesson: GuidedLesson; readonly began: number } | undefined;
   /**

@@ -11,7 +11,7 @@ export interface SketchLane {
   readonly from: Micros;
   readonly to: Micros;
   /** The value at the upper edge, in the unit of the question: seconds or entries. */
-  readonly highest: number;
+  readonly yMax: number;
 }
 
 /** The sketch is visible while the user draws it, and afterwards next to the actual curve. */
@@ -31,6 +31,6 @@ export function selectSketchLane(state: Parameters<typeof selectLessonProgress>[
   if (measure.of !== "lag" && measure.of !== "queue") return undefined;
   // While the question is open, the scale must not depend on the answer.
   const values = progress.step === "asking" ? [] : [truth.value, ...truth.curve];
-  const highest = Math.max(question.highest, ...values.filter((value) => !Number.isNaN(value)));
-  return { lane: measure.of, replica: measure.replica, from, to: truth.reveal, highest };
+  const yMax = Math.max(question.highest, ...values.filter((value) => !Number.isNaN(value)));
+  return { lane: measure.of, replica: measure.replica, from, to: truth.reveal, yMax };
 }

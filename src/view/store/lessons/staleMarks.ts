@@ -10,7 +10,7 @@ export function getUpcomingShopKey(state: ViewState): string | undefined {
   if (
     !state.isPresenting ||
     classSession === undefined ||
-    classSession.here === 0 ||
+    classSession.phoneCount === 0 ||
     classSession.whyVotesOnly !== undefined
   )
     return undefined;

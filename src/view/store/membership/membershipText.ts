@@ -9,7 +9,7 @@ import {
   type MembershipChange,
   type OperatorRequest,
 } from "../../../model/protocol/membership/membership.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../format.ts";
 
 type MemberFact = Extract<
@@ -41,7 +41,7 @@ export function describeMembers({ voters, learners, outgoing }: Members, hasCont
 }
 
 function describeRound({ learner, number, took, caughtUp }: Extract<MemberFact, { kind: "roundEnded" }>): string {
-  const name = shownName(learner);
+  const name = displayName(learner);
   if (caughtUp) return `${name} has caught up: round ${number} took ${formatDuration(took)}`;
   return number < MAX_CATCH_UP_ROUNDS
     ? `${name} is still catching up: round ${number} took ${formatDuration(took)}`
@@ -109,12 +109,12 @@ export function describeMembershipCommand(command: OperatorCommand, hasControlle
 
 /** Describes a command that the operator issued to carry out a request, without a final full stop. */
 export function describeOperatorCommand(command: Command): string | undefined {
-  if (command.kind === "crash") return `The operator stopped ${shownName(command.replicaId)} for its restart`;
-  if (command.kind === "restart") return `The operator restarted ${shownName(command.replicaId)}`;
+  if (command.kind === "crash") return `The operator stopped ${displayName(command.replicaId)} for its restart`;
+  if (command.kind === "restart") return `The operator restarted ${displayName(command.replicaId)}`;
   if (command.kind === "replaceReplica")
-    return `The cluster gave up on ${shownName(command.replicaId)} and requested a replacement`;
-  if (command.kind === "removeReplica") return `The cluster asked to remove ${shownName(command.replicaId)}`;
+    return `The cluster gave up on ${displayName(command.replicaId)} and requested a replacement`;
+  if (command.kind === "removeReplica") return `The cluster asked to remove ${displayName(command.replicaId)}`;
   if (command.kind === "cancelOrder") return "The cluster cancelled the replacement";
   if (command.kind !== "transfer") return undefined;
-  return `The operator requested a leadership transfer to ${shownName(command.replicaId)}`;
+  return `The operator requested a leadership transfer to ${displayName(command.replicaId)}`;
 }

@@ -5,7 +5,7 @@
  */
 import { type Address, isReplica, type ReplicaId } from "../../../base/ids.ts";
 import type { UserCommand } from "../../../model/protocol/commands.ts";
-import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
+import { type ClusterConfig, MAX_UI_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
 import { clusterOfSize } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { Frame, MembershipFrame } from "../../../model/protocol/frame.ts";
 import { initialMembers, type Members, type Membership } from "../../../model/protocol/membership/membership.ts";
@@ -98,6 +98,6 @@ export function replicaLimitError(
   const isNew = (id: ReplicaId) => members.every(({ replicaId }) => replicaId !== id);
   const isOne = command.kind === "addReplica" || command.kind === "replaceReplica";
   const joinCount = command.kind === "changeMembers" ? command.voters.filter(isNew).length : Number(isOne);
-  if (joinCount === 0 || members.length + joinCount <= MAX_INTERFACE_REPLICAS) return undefined;
-  return `The browser version supports up to ${MAX_INTERFACE_REPLICAS} replicas. Remove one first.`;
+  if (joinCount === 0 || members.length + joinCount <= MAX_UI_REPLICAS) return undefined;
+  return `The browser version supports up to ${MAX_UI_REPLICAS} replicas. Remove one first.`;
 }

@@ -4,7 +4,7 @@ import { addTime, type Micros, ZERO } from "../../../base/units.ts";
 import type { RunState } from "../runState.ts";
 
 /** A client moves with its replica, as in `model/cluster/distanceLatency.ts`. */
-export function distanceBetween(
+export function extraLatencyOfLink(
   { replicas, clients }: Pick<RunState, "replicas" | "clients">,
   from: Address,
   to: Address,
@@ -13,5 +13,7 @@ export function distanceBetween(
     const address = clients.find(({ clientId }) => clientId === end)?.homeReplica ?? end;
     return replicas.find(({ replicaId }) => replicaId === address);
   });
-  return source === target ? ZERO : addTime(source?.conditions.distance ?? ZERO, target?.conditions.distance ?? ZERO);
+  return source === target
+    ? ZERO
+    : addTime(source?.conditions.extraLatency ?? ZERO, target?.conditions.extraLatency ?? ZERO);
 }

@@ -15,7 +15,7 @@ export interface Notice {
 export const NOTICE_DURATION_MS = 8_000;
 
 export interface ShownStory {
-  readonly sentence: string;
+  readonly headline: string;
   readonly reason: string;
   readonly question?: string | undefined;
   readonly warnsOfLoss?: true | undefined;

@@ -17,12 +17,12 @@ export interface OutageHistory {
   /** Empty except in the shard overview. */
   readonly byShard: readonly (readonly TimelineOutage[])[];
   /** The number of older outages that `overall` lacks. */
-  readonly omitted: number;
+  readonly omittedCount: number;
   /** Set if the outages are not known all the way to the end of the run. */
   readonly knownUntil: Micros | undefined;
 }
 
-export const NO_OUTAGES: OutageHistory = { overall: [], byShard: [], omitted: 0, knownUntil: undefined };
+export const NO_OUTAGES: OutageHistory = { overall: [], byShard: [], omittedCount: 0, knownUntil: undefined };
 
 function isLaterOnSameBranch(previous: Frame, { frame, branchPoint }: FrameBatch): boolean {
   const isSameBranch =
@@ -44,7 +44,7 @@ export function createOutageCollector(): (batch: FrameBatch, isOverview: boolean
     return {
       overall: requests.writeOutages,
       byShard: isOverview && sharded !== undefined ? sharded.shards.map((shard) => shard.requests.writeOutages) : [],
-      omitted: requests.omittedOutages,
+      omittedCount: requests.omittedOutages,
       knownUntil: virtualNow < frame.extent.end ? virtualNow : undefined,
     };
   };

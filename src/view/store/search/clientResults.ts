@@ -44,8 +44,8 @@ export function getClientResults(frame: Frame, comparison: SearchComparison, cli
 }
 
 /** True if the displayed price differs from the latest acknowledged price. */
-export function hasStalePrice({ item: { payload }, isShown, current }: MarkedResult): boolean {
+export function hasStalePrice({ item: { payload }, isInAnswer, current }: MarkedResult): boolean {
   return (
-    isShown && payload.kind === "product" && current?.kind === "product" && current.priceCents !== payload.priceCents
+    isInAnswer && payload.kind === "product" && current?.kind === "product" && current.priceCents !== payload.priceCents
   );
 }

@@ -11,24 +11,26 @@ import { hasOpenQuestion, selectLessonProgress } from "../lessons/lessonProgress
 export interface IndexState {
   readonly kind: "current" | "awaitingRefresh" | "rebuilding" | "unavailable";
   /** What the replica stores, such as "240 stored". */
-  readonly stored: string;
+  readonly storedText: string;
   /** What searches see of it, such as "120 indexed, 3 s left". */
-  readonly searchable: string;
-  /** Each replaces both texts on a small card: `brief` has about sixteen characters, and `word` about ten. */
-  readonly brief: string;
-  readonly word: string;
+  readonly searchableText: string;
+  /**
+   * Each replaces both texts on a small card: `shortText` has about sixteen characters, and `shortestText` about ten.
+   */
+  readonly shortText: string;
+  readonly shortestText: string;
   /** The filled part of the bar, from 0 to 1; undefined if the progress is withheld. */
-  readonly share: number | undefined;
+  readonly progress: number | undefined;
 }
 
 /**
  * What the indicator leaves out so that it does not answer a lesson's question. With "outcome" it gives the time of the
  * next refresh, but not its effect, and no progress of a rebuild. With "time" it also omits the time of the refresh.
  */
-export type Withheld = "outcome" | "time" | undefined;
+export type HiddenSpoiler = "outcome" | "time" | undefined;
 
 /** The indicator withholds facts from the start of a lesson until the user has answered the question. */
-export function selectWithheld(state: Parameters<typeof selectLessonProgress>[0]): Withheld {
+export function selectWithheld(state: Parameters<typeof selectLessonProgress>[0]): HiddenSpoiler {
   const progress = selectLessonProgress(state);
   if (progress === undefined || progress.step === "watching" || progress.step === "answered") return undefined;
   if (!hasOpenQuestion(state)) return undefined;
@@ -53,38 +55,45 @@ function timeUntil(end: Micros, now: Micros): Micros {
 
 export const REBUILDING_LABEL = "indexing";
 
-function describeRebuild(rebuild: IndexRebuild, vectors: number, now: Micros, withheld: Withheld): IndexState {
-  const { startedAt, readyAt, items, pausedAt } = rebuild;
-  const common = { kind: "rebuilding", stored: `${formatCount(vectors)} stored`, word: REBUILDING_LABEL } as const;
+function describeRebuild(rebuild: IndexRebuild, vectors: number, now: Micros, withheld: HiddenSpoiler): IndexState {
+  const { startedAt, readyAt, itemCount, pausedAt } = rebuild;
+  const common = {
+    kind: "rebuilding",
+    storedText: `${formatCount(vectors)} stored`,
+    shortestText: REBUILDING_LABEL,
+  } as const;
   if (withheld !== undefined)
-    return { ...common, searchable: "rebuilding the index", brief: REBUILDING_LABEL, share: undefined };
+    return { ...common, searchableText: "rebuilding the index", shortText: REBUILDING_LABEL, progress: undefined };
   const remaining = timeUntil(readyAt, pausedAt ?? now);
   const shareLeft = remaining === 0 ? 0 : Math.min(1, remaining / timeBetween(startedAt, readyAt));
   // Writes that arrive during a rebuild are indexed at once.
-  const brief = `${formatCount(Math.max(0, vectors - Math.ceil(items * shareLeft)))} indexed`;
-  const searchable = `${brief}, ${pausedAt === undefined ? `${formatTimeLeft(remaining)} left` : "paused"}`;
-  return { ...common, searchable, brief, share: 1 - shareLeft };
+  const shortText = `${formatCount(Math.max(0, vectors - Math.ceil(itemCount * shareLeft)))} indexed`;
+  const searchableText = `${shortText}, ${pausedAt === undefined ? `${formatTimeLeft(remaining)} left` : "paused"}`;
+  return { ...common, searchableText, shortText, progress: 1 - shareLeft };
 }
 
 /** Texts that are short enough for a narrow card as they are. */
-function shortTexts(searchable: string, word: string): Pick<IndexState, "searchable" | "brief" | "word"> {
-  return { searchable, brief: searchable, word };
+function shortTexts(
+  searchableText: string,
+  shortestText: string,
+): Pick<IndexState, "searchableText" | "shortText" | "shortestText"> {
+  return { searchableText, shortText: searchableText, shortestText };
 }
 
 /** Counts writes instead of items, because an update leaves the number of items as it is. */
-function describeWait(writes: number, remaining: Micros, interval: Micros, withheld: Withheld): IndexState {
-  const common = { kind: "awaitingRefresh", stored: `${plural(writes, "write")} stored` } as const;
-  if (withheld === "time") return { ...common, ...shortTexts("refresh pending", "pending"), share: undefined };
+function describeRefreshWait(writes: number, remaining: Micros, interval: Micros, withheld: HiddenSpoiler): IndexState {
+  const common = { kind: "awaitingRefresh", storedText: `${plural(writes, "write")} stored` } as const;
+  if (withheld === "time") return { ...common, ...shortTexts("refresh pending", "pending"), progress: undefined };
   // A paused or busy replica refreshes late.
-  if (remaining === 0) return { ...common, ...shortTexts("refresh is due", "due"), share: 1 };
+  if (remaining === 0) return { ...common, ...shortTexts("refresh is due", "due"), progress: 1 };
   const time = formatTimeLeft(remaining);
-  const searchable = `${withheld === undefined ? "searchable" : "next refresh"} in ${time}`;
+  const searchableText = `${withheld === undefined ? "searchable" : "next refresh"} in ${time}`;
   return {
     ...common,
-    searchable,
-    brief: `refresh in ${time}`,
-    word: time,
-    share: Math.max(0, 1 - remaining / interval),
+    searchableText,
+    shortText: `refresh in ${time}`,
+    shortestText: time,
+    progress: Math.max(0, 1 - remaining / interval),
   };
 }
 
@@ -92,19 +101,19 @@ function describeWait(writes: number, remaining: Micros, interval: Micros, withh
 export function describeIndexState(
   { replicaId, alive, status, unsearchableWrites = 0 }: ReplicaFrame,
   { config: { cluster }, virtualNow }: Pick<Frame, "config" | "virtualNow">,
-  withheld?: Withheld,
+  withheld?: HiddenSpoiler,
 ): IndexState | undefined {
   if (!alive || !hasIndexOrRefresh(cluster)) return undefined;
   const { searchIndex, refreshInterval = ZERO } = cluster;
   const { indexRebuild, refresh, vectorCount, isQuarantined, needsCatchUp } = status;
   if (indexRebuild !== undefined) return describeRebuild(indexRebuild, vectorCount, virtualNow, withheld);
   const count = formatCount(vectorCount);
-  const stored = `${count} stored`;
+  const storedText = `${count} stored`;
   if (isQuarantined || needsCatchUp)
-    return { kind: "unavailable", stored, ...shortTexts("not searchable", "not ready"), share: 0 };
+    return { kind: "unavailable", storedText, ...shortTexts("not searchable", "not ready"), progress: 0 };
   if (refresh !== undefined && unsearchableWrites > 0)
-    return describeWait(unsearchableWrites, timeUntil(refresh.dueAt, virtualNow), refreshInterval, withheld);
-  const current = { kind: "current", stored, share: 1 } as const;
+    return describeRefreshWait(unsearchableWrites, timeUntil(refresh.dueAt, virtualNow), refreshInterval, withheld);
+  const current = { kind: "current", storedText, progress: 1 } as const;
   if (refresh !== undefined && withheld !== undefined)
     return { ...current, ...shortTexts("no refresh due", "refreshed") };
   if (searchIndex !== undefined && indexSettingsOf(cluster, replicaId) === undefined)
@@ -113,6 +122,6 @@ export function describeIndexState(
 }
 
 /** For example "240 stored, 120 indexed, 3.0 s left". */
-export function formatIndexState({ stored, searchable }: IndexState): string {
-  return `${stored}, ${searchable}`;
+export function formatIndexState({ storedText, searchableText }: IndexState): string {
+  return `${storedText}, ${searchableText}`;
 }

@@ -16,7 +16,7 @@ export interface MarkedResult {
   /** The product as the client sees it, or as it should be when it is missing. */
   readonly item: Item;
   /** False for a product that is missing in the answer. */
-  readonly isShown: boolean;
+  readonly isInAnswer: boolean;
   /** The similarity of `item` to the query. */
   readonly score: number;
   /** The similarity of the latest version, if that belongs in the answer. */
@@ -72,16 +72,16 @@ export function markResults(comparison: SearchComparison, answer: ReplicaAnswer)
   const products = [...absent, ...shown].sort(compareResults).map(({ row, cell }): MarkedResult => {
     const { mark } = cell;
     const status = standings.get(row.item.id);
-    const isShown = cell.rank !== undefined;
+    const isInAnswer = cell.rank !== undefined;
     return {
-      item: (isShown ? held.get(row.item.id) : undefined) ?? row.item,
-      isShown,
+      item: (isInAnswer ? held.get(row.item.id) : undefined) ?? row.item,
+      isInAnswer,
       score: cell.score ?? row.score,
       trueScore: row.rank === undefined ? undefined : row.score,
       mark,
       current: mark === undefined || mark === "unconfirmed" ? undefined : status?.payload,
       awaitedVersion: mark !== undefined && FIXED_BY_CATCH_UP.has(mark) ? status?.version : undefined,
-      hasOlder: !isShown && answer.older?.includes(row.item.id) === true,
+      hasOlder: !isInAnswer && answer.older?.includes(row.item.id) === true,
       isSubstitute: substitutes.some((substitute) => substitute.row === row),
     };
   });

@@ -19,7 +19,7 @@ import { compareVersions } from "../../../model/protocol/item.ts";
 import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
 import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFrame.ts";
 import type { ClientFrame } from "../../../model/protocol/requests/clientFrame.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { isConnected } from "../clusterSelectors.ts";
 import { formatNames } from "../format.ts";
 import { filterVoters, listReplicaIds, withCurrentMembers } from "../membership/membershipView.ts";
@@ -71,14 +71,14 @@ export interface ReadPrediction {
 
 /** The reason why a client asks a replica that is not the nearest one. */
 function explainRouting({ sharded }: ReadFacts, { clientId, homeReplica }: ClientFrame, replicaName: string): string {
-  const clientName = shownName(clientId);
+  const clientName = displayName(clientId);
   switch (sharded?.config.routing) {
     case "random":
       return `${clientName} asks a random replica, most recently ${replicaName}`;
     case "leastBusy":
       return `${clientName} asks the replica on the least busy machine, most recently ${replicaName}`;
     default:
-      return `${clientName} has not heard from ${shownName(homeReplica)} recently, so it asks ${replicaName}`;
+      return `${clientName} has not heard from ${displayName(homeReplica)} recently, so it asks ${replicaName}`;
   }
 }
 
@@ -99,17 +99,17 @@ function noAnswer(reason: string): ReadPrediction {
  * Finds the replica where a read ends up, given that a refused connection makes the client try the next replica
  * immediately.
  */
-function afterRefusals(facts: ReadFacts, { clientId, readsAt }: ClientFrame): ReplicaId {
+function afterRefusals(facts: ReadFacts, { clientId, readReplica }: ClientFrame): ReplicaId {
   const { replicas } = facts;
   const first = Math.max(
     0,
-    replicas.findIndex(({ replicaId }) => replicaId >= readsAt),
+    replicas.findIndex(({ replicaId }) => replicaId >= readReplica),
   );
   const ringOrder = [...replicas.slice(first), ...replicas.slice(0, first)];
   const taker = ringOrder.find(
     ({ replicaId, refusesConnections }) => refusesConnections !== true || !reaches(facts, clientId, replicaId),
   );
-  return taker?.replicaId ?? readsAt;
+  return taker?.replicaId ?? readReplica;
 }
 
 /** Under the policy "any", the rules refuse a read for no other reason. */
@@ -124,13 +124,13 @@ function findQueriedReplica(facts: ReadFacts, client: ClientFrame): ReplicaFrame
   const { clientId } = client;
   const readsAt = afterRefusals(facts, client);
   const replica = facts.replicas.find(({ replicaId }) => replicaId === readsAt);
-  if (replica === undefined) return noAnswer(`There is no replica ${shownName(readsAt)}.`);
+  if (replica === undefined) return noAnswer(`There is no replica ${displayName(readsAt)}.`);
   const isReachable = reaches(facts, clientId, readsAt);
   if (isReachable && canServe(replica)) {
     const isOutOfSync = knowsItIsOutOfSync(facts, replica);
     if (replica.status.needsCatchUp !== true && !isOutOfSync) return replica;
     const redirected = predictLeaderRead(facts, client, false);
-    const reason = `${shownName(readsAt)} is ${isOutOfSync ? "outside the in-sync set" : "still catching up"}, so it redirects the search.`;
+    const reason = `${displayName(readsAt)} is ${isOutOfSync ? "outside the in-sync set" : "still catching up"}, so it redirects the search.`;
     return redirected.replicaId === undefined
       ? noAnswer(reason)
       : { ...redirected, reason: `${reason} ${redirected.reason}` };
@@ -144,7 +144,7 @@ function findQueriedReplica(facts: ReadFacts, client: ClientFrame): ReplicaFrame
         : "has a corrupt log";
   const timeout = formatDuration(facts.config.workload.clientTimeout);
   return noAnswer(
-    `${shownName(clientId)} asks ${shownName(readsAt)}, which ${cause}. After ${timeout} without an answer, it will try another replica.`,
+    `${displayName(clientId)} asks ${displayName(readsAt)}, which ${cause}. After ${timeout} without an answer, it will try another replica.`,
   );
 }
 
@@ -165,14 +165,14 @@ function tallyReadQuorum(
 }
 
 function predictLeaderRead(facts: ReadFacts, client: ClientFrame, isConfirmed: boolean): ReadPrediction {
-  const clientName = shownName(client.clientId);
+  const clientName = displayName(client.clientId);
   const leaders = facts.replicas
     .filter((replica) => canServe(replica) && replica.status.role === "leader")
     .filter(({ replicaId }) => reaches(facts, client.clientId, replicaId))
     .sort((a, b) => b.status.currentTerm - a.status.currentTerm);
   const leader = leaders[0];
   if (leader === undefined) return noAnswer(`${clientName} cannot reach a leader, so it gets no answer.`);
-  const name = shownName(leader.replicaId);
+  const name = displayName(leader.replicaId);
   const { count, needed } = tallyReadQuorum(facts, leader.replicaId);
   if (isConfirmed && count < needed) {
     return noAnswer(
@@ -201,7 +201,7 @@ function predictQuorumRead(
   const { answering, count, needed } = tallyReadQuorum(facts, replicaId);
   if (count < needed) {
     return noAnswer(
-      `${shownName(replicaId)} reaches only ${count} of the ${needed} replicas in a read quorum, so it cannot answer.`,
+      `${displayName(replicaId)} reaches only ${count} of the ${needed} replicas in a read quorum, so it cannot answer.`,
     );
   }
   const peers = answering.filter((replica) => replica !== coordinator);
@@ -212,9 +212,9 @@ function pickMostUpToDate({ config }: ReadFacts, took: Responders, responders: n
   const { rules } = config.cluster;
   const readQuorum = took.length;
   const newest = took.reduce((a, b) => (compareVersions(b.status.appliedTo, a.status.appliedTo) > 0 ? b : a));
-  const name = shownName(took[0].replicaId);
+  const name = displayName(took[0].replicaId);
   const ids = took.map(({ replicaId }) => replicaId);
-  const furthest = `${shownName(newest.replicaId)} is the most up to date`;
+  const furthest = `${displayName(newest.replicaId)} is the most up to date`;
   const subject =
     readQuorum === 1
       ? `${name} answers by itself: one answer is enough.`
@@ -230,7 +230,7 @@ function pickMostUpToDate({ config }: ReadFacts, took: Responders, responders: n
 function predictLeaderlessMerge(facts: ReadFacts, responders: Responders): ReadPrediction {
   const readQuorum = responders.length;
   const [{ replicaId }] = responders;
-  const name = shownName(replicaId);
+  const name = displayName(replicaId);
   if (forwardsSearches(facts.config.cluster))
     return {
       replicaId,
@@ -256,7 +256,7 @@ export function predictRead(frame: ReadFacts, clientId: ClientId): ReadPredictio
   // Only voters answer reads. Other replicas redirect the client.
   const facts = { ...current, replicas: filterVoters(current.replicas) };
   const client = facts.clients.find((candidate) => candidate.clientId === clientId);
-  if (client === undefined) return noAnswer(`There is no client ${shownName(clientId)}.`);
+  if (client === undefined) return noAnswer(`There is no client ${displayName(clientId)}.`);
   return addRefreshWait(PREDICTORS[kindOfCluster(facts.config.cluster)].answer(facts, client), facts, client);
 }
 
@@ -285,7 +285,7 @@ function predictByPolicy(facts: ReadFacts, client: ClientFrame): ReadPrediction 
   if (readPolicy === "quorum") return predictQuorumRead(facts, client, pickMostUpToDate);
   const target = findQueriedReplica(facts, client);
   if ("reason" in target) return target;
-  const [name, clientName] = [shownName(target.replicaId), shownName(clientId)];
+  const [name, clientName] = [displayName(target.replicaId), displayName(clientId)];
   const routing =
     target.replicaId === client.homeReplica
       ? `${clientName}’s local replica is ${name}`
@@ -303,7 +303,7 @@ function describeWait(
 ): string | undefined {
   const { readPolicy, stalenessBound } = config.cluster;
   const { appliedTo, freshUntil } = replica.status;
-  const [name, clientName] = [shownName(replica.replicaId), shownName(client.clientId)];
+  const [name, clientName] = [displayName(replica.replicaId), displayName(client.clientId)];
   // A negative index means that the replica lacks even the initial data, which has index 0.
   if (appliedTo.logIndex < 0) return `${name} started with an empty disk and needs a snapshot, so ${clientName} waits.`;
   if (readPolicy === "session") {

@@ -11,7 +11,7 @@ import type {
   ReplicaAnswer,
   SearchComparison,
 } from "../../../model/protocol/search/searchComparison.ts";
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatList } from "../format.ts";
 import type { ReplicaSummary } from "../runState.ts";
 import { classifyMissingItem, classifyReturnedItem, getLossMark } from "./searchTable.ts";
@@ -205,7 +205,7 @@ function describeCorrectResult({ cards, unconfirmed }: RecommendationList): stri
 /** One line that explains the recommendations on a result's page. */
 export function explainRecommendations(window: RecommendationList, replica: ReplicaSummary | undefined): string {
   if (replica === undefined) return "There is no such replica.";
-  const name = shownName(replica.replicaId);
+  const name = displayName(replica.replicaId);
   if (!replica.alive) return `${name} is down, so there are no recommendations.`;
   if (window.state === "empty") return `${name} has nothing to recommend: ${whyEmpty(replica)}.`;
   if (window.state === "right" || window.state === "waits")
@@ -228,7 +228,7 @@ export function explainRecommendations(window: RecommendationList, replica: Repl
 }
 
 function describeStanding({ replicaId, role, term }: ReplicaSummary): string {
-  const name = shownName(replicaId);
+  const name = displayName(replicaId);
   if (role === "peer") return `${name} has every write`;
   return role === "leader" ? `${name} is the leader in term ${term}` : `${name} is up to date with its leader`;
 }

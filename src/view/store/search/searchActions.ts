@@ -57,7 +57,7 @@ export const searchActions = {
   chooseSearchSource: (state, source: Pick<SearchPanelState, "clientId" | "replicaId">): StateChange =>
     changePanel(state, source),
   /** Shows a request instead of the preview. Undefined returns to the preview. */
-  chooseSentSearch: (state, sent: SentSearchState | undefined): StateChange => changePanel(state, { sent }),
+  setSentSearch: (state, sent: SentSearchState | undefined): StateChange => changePanel(state, { sent }),
   searchSent: (state, sent: SentSearchState): StateChange =>
     changePanel(state, { page: "results", clientId: sent.clientId, replicaId: undefined, sent }),
   /** Only an item from the list of results belongs to the sent search. */
@@ -96,8 +96,8 @@ export const searchActions = {
     };
     return { ...state, ...chooseQuery(state, query), searchK: k };
   },
-  markLessonSearch: (state, hidesMarks: boolean): StateChange =>
-    state.search.lesson === undefined ? state : changePanel(state, { lesson: { hidesMarks } }),
+  markLessonSearch: (state, hidesErrorMarks: boolean): StateChange =>
+    state.search.lesson === undefined ? state : changePanel(state, { lesson: { hidesMarks: hidesErrorMarks } }),
   /** Returns to the panel and the number of results that the user had before `revealLessonSearch`. */
   endLessonSearch: (state, { panel, searchK }: Pick<PageState, "panel" | "searchK">): StateChange => ({
     ...chooseQuery(state, EMPTY_QUERY),

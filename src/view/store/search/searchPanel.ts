@@ -15,17 +15,19 @@ export function selectSearchingClient({ clients, search }: PageState): ClientId 
 
 /** The request that the panel shows instead of a preview. Undefined while the playhead is before it. */
 export function selectSentSearch({ searches, search: { sent } }: PageState): UserSearch | undefined {
-  const simultaneous = searches.filter(({ clientId, askedAt }) => clientId === sent?.clientId && askedAt === sent.at);
+  const simultaneous = searches.filter(
+    ({ clientId, startedAt }) => clientId === sent?.clientId && startedAt === sent.at,
+  );
   return simultaneous.find(({ requestId }) => requestId === sent?.requestId) ?? simultaneous[0];
 }
 
-export function areResultMarksHidden({ search }: PageState): boolean {
+export function areErrorMarksHidden({ search }: PageState): boolean {
   return search.lesson?.hidesMarks === true;
 }
 
 /** The other pages would show the marks that a lesson hides. */
 export function selectSearchPage(state: PageState): PageState["search"]["page"] {
-  return areResultMarksHidden(state) ? "results" : state.search.page;
+  return areErrorMarksHidden(state) ? "results" : state.search.page;
 }
 
 /** True if results could give away the answer to a lesson's question. A search that the lesson opened cannot. */

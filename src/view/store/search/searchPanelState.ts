@@ -38,7 +38,7 @@ export interface SearchPanelState {
 
 /** Why the open result has its rank. */
 export interface ResultStory {
-  readonly sentence: string;
+  readonly headline: string;
   readonly reason: string;
   readonly isWrong: boolean;
 }

@@ -1,8 +1,8 @@
 /** Finds the searches and previews with wrong results, beside which the verdict must not be green. */
-import { shownName } from "../../names/shownNames.ts";
+import { displayName } from "../../names/shownNames.ts";
 import type { ViewState } from "../viewStore.ts";
 import { FIXED_BY_CATCH_UP, markResults } from "./markedResults.ts";
-import { areResultMarksHidden, isPreviewShown } from "./searchPanel.ts";
+import { areErrorMarksHidden, isPreviewShown } from "./searchPanel.ts";
 
 type Comparison = NonNullable<ViewState["comparison"]>;
 
@@ -14,7 +14,7 @@ function listStaleReplicas(comparison: Comparison): readonly string[] {
     staleReplicas.get(comparison) ??
     comparison.answers
       .filter((answer) => [...markResults(comparison, answer).marks].some((mark) => FIXED_BY_CATCH_UP.has(mark)))
-      .map(({ replicaId }) => shownName(replicaId));
+      .map(({ replicaId }) => displayName(replicaId));
   staleReplicas.set(comparison, names);
   return names;
 }
@@ -25,7 +25,7 @@ function listStaleReplicas(comparison: Comparison): readonly string[] {
  */
 export function selectStaleReplicas(state: ViewState): readonly string[] {
   const { comparison } = state;
-  return comparison && isPreviewShown(state) && !areResultMarksHidden(state) ? listStaleReplicas(comparison) : [];
+  return comparison && isPreviewShown(state) && !areErrorMarksHidden(state) ? listStaleReplicas(comparison) : [];
 }
 
 export interface WrongResultCounts {

@@ -16,7 +16,7 @@ export interface RoutedCommand {
 }
 
 /** The groups of a partition. All machines that are in no group are added to the largest one. */
-export function withRemainingMembers(
+export function withUnlistedMachines(
   groups: readonly (readonly Address[])[],
   addresses: readonly Address[],
 ): readonly (readonly Address[])[] {
@@ -35,7 +35,7 @@ function retargetToMachines(command: Command, { shards, selectedShard, machines 
       const groups = command.groups.map((group) => group.map(placeOf));
       // A single group is isolated from all other machines, including those that do not host this shard.
       const machineIds = machines.map(({ id }) => id);
-      return { ...command, groups: groups.length < 2 ? groups : withRemainingMembers(groups, machineIds) };
+      return { ...command, groups: groups.length < 2 ? groups : withUnlistedMachines(groups, machineIds) };
     }
     case "cut":
     case "restore":
@@ -52,7 +52,7 @@ function retargetToMachines(command: Command, { shards, selectedShard, machines 
 /** Puts an unlisted controller on the largest side of a partition, which would otherwise isolate it. */
 function withController(command: UserCommand, { shards }: ShardedClusterFrame): UserCommand {
   if (command.kind !== "partition" || command.groups.length < 2 || !shards[0]?.controller) return command;
-  return { ...command, groups: withRemainingMembers(command.groups, [CONTROLLER]) };
+  return { ...command, groups: withUnlistedMachines(command.groups, [CONTROLLER]) };
 }
 
 /** Addresses a user's command to the right machines or shard. In an unsharded run the command is unchanged. */

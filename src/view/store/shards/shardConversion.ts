@@ -7,20 +7,20 @@ import { isClient, replicaIds } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import { isForOneShard, type TimedCommand } from "../../../model/protocol/commands.ts";
 import { featureOfCommand } from "../../../model/protocol/config/commandFeatures.ts";
-import { MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
-import { findShardingGap } from "../../../model/protocol/config/features.ts";
+import { MAX_UI_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
+import { findShardingConflict } from "../../../model/protocol/config/features.ts";
 import type { Feature } from "../../../model/protocol/config/featureTable.ts";
 import { findOverloadOption, withoutOverloadOptions } from "../../../model/protocol/overload/overload.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import {
-  BROWSER_HEAL_DELAY,
   DEFAULT_SHARDS,
   type Placement,
   type ShardsConfig,
+  UI_REPAIR_DELAY,
 } from "../../../model/protocol/shards/shards.ts";
-import { fitController } from "../controller/fitController.ts";
-import { restrictCommand, restrictNetwork } from "../runInputs.ts";
-import { withRemainingMembers } from "./machineCommands.ts";
+import { adaptController } from "../controller/fitController.ts";
+import { limitCommandToReplicas, limitNetworkToReplicas } from "../runInputs.ts";
+import { withUnlistedMachines } from "./machineCommands.ts";
 
 /** The largest sharded cluster that the stage can show. */
 export const MAX_DISPLAYED_SHARDS = 12;
@@ -41,7 +41,7 @@ function findReasonAgainstShards(
   features: readonly (Feature | undefined)[],
 ): string | undefined {
   const config = { cluster, shards: DEFAULT_SHARDS };
-  return features.flatMap((feature) => (feature && findShardingGap(feature, config)) ?? [])[0]?.reason;
+  return features.flatMap((feature) => (feature && findShardingConflict(feature, config)) ?? [])[0]?.reason;
 }
 
 /** Explains why the cluster cannot be sharded, or returns undefined if it can. */
@@ -53,8 +53,8 @@ export function getShardingBlocker({ config }: RunInputs): string | undefined {
     config.cluster.regions.length > 0 ? "regions" : undefined,
   ]);
   if (reason !== undefined) return reason;
-  return config.cluster.replicaCount > MAX_INTERFACE_REPLICAS
-    ? `The browser version supports up to ${MAX_INTERFACE_REPLICAS} machines, which is too few for this many replicas per shard.`
+  return config.cluster.replicaCount > MAX_UI_REPLICAS
+    ? `The browser version supports up to ${MAX_UI_REPLICAS} machines, which is too few for this many replicas per shard.`
     : undefined;
 }
 
@@ -71,7 +71,7 @@ function shardsFor(replicaCount: number): ShardsConfig {
   return {
     ...DEFAULT_SHARDS,
     machines: Math.max(DEFAULT_SHARDS.machines, replicaCount),
-    healAfter: BROWSER_HEAL_DELAY,
+    healAfter: UI_REPAIR_DELAY,
   };
 }
 
@@ -87,7 +87,7 @@ export function convertToSharded(inputs: RunInputs, at: Micros): RunInputs {
     const { command } = timed;
     if (isForOneShard(command)) return { ...timed, shard: 0 };
     if (command.kind !== "partition" || command.groups.length < 2) return timed;
-    return { ...timed, command: { ...command, groups: withRemainingMembers(command.groups, machines) } };
+    return { ...timed, command: { ...command, groups: withUnlistedMachines(command.groups, machines) } };
   });
   return { ...inputs, config: { ...withoutOverloadOptions(inputs.config), shards }, commands };
 }
@@ -111,16 +111,16 @@ export function withPlacement(inputs: RunInputs, at: Micros, placement: Placemen
 }
 
 /** Sets how long the cluster waits before it replaces a lost replica. Undefined disables repair. */
-export function withRepairDelay(inputs: RunInputs, at: Micros, healAfter: Micros | undefined): RunInputs {
+export function withRepairDelay(inputs: RunInputs, at: Micros, repairDelay: Micros | undefined): RunInputs {
   return withShardSettings(inputs, at, ({ healAfter: _, ...shards }) =>
-    healAfter === undefined ? shards : { ...shards, healAfter },
+    repairDelay === undefined ? shards : { ...shards, healAfter: repairDelay },
   );
 }
 
 /** The command for the unsharded cluster; undefined for a machine that is missing there, or another shard. */
 function toUnshardedCommand({ command, shard }: TimedCommand, config: RunConfig): TimedCommand["command"] | undefined {
   const feature = featureOfCommand(command);
-  if ((shard ?? 0) !== 0 || (feature && findShardingGap(feature, config)) !== undefined) return undefined;
+  if ((shard ?? 0) !== 0 || (feature && findShardingConflict(feature, config)) !== undefined) return undefined;
   const count = config.cluster.replicaCount;
   if (command.kind === "write" && command.to !== undefined && command.to > count) {
     const { to: _, ...write } = command;
@@ -134,18 +134,18 @@ function toUnshardedCommand({ command, shard }: TimedCommand, config: RunConfig)
     const { byZone: _, ...plan } = command.plan;
     return { ...command, plan };
   }
-  const restricted = restrictCommand(command, count);
+  const restricted = limitCommandToReplicas(command, count);
   return restricted?.kind === "partition" && restricted.groups.flat().every(isClient) ? undefined : restricted;
 }
 
 /** Converts a sharded run to a single replica group that holds every item. */
 export function convertToUnsharded(inputs: RunInputs, at: Micros): RunInputs {
   const { shards: _, ...config } = inputs.config;
-  const network = restrictNetwork(config.network, config.cluster.replicaCount);
+  const network = limitNetworkToReplicas(config.network, config.cluster.replicaCount);
   const commands = selectReplayableCommands(inputs, at).flatMap((timed): readonly TimedCommand[] => {
     const command = toUnshardedCommand(timed, config);
-    const { shard: _one, original: _was, ifInZone: _zones, ...rest } = timed;
+    const { shard: _shard, original: _original, ifInZone: _zones, ...rest } = timed;
     return command === undefined ? [] : [{ ...rest, command }];
   });
-  return { ...inputs, config: fitController({ ...config, network }), commands };
+  return { ...inputs, config: adaptController({ ...config, network }), commands };
 }

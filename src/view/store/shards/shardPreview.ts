@@ -6,7 +6,7 @@ import type { JudgedNeighbour } from "../../../model/protocol/search/searchCompa
 import { mergeNeighbours, mergeOutcomes } from "../../../model/protocol/shards/mergeRules.ts";
 import type { MergedItems, ShardComparison, ShardedComparison } from "../../../model/protocol/shards/shardSearch.ts";
 import type { JudgedInShard, MergedAnswer, MissedNeighbour } from "../../../model/protocol/shards/shards.ts";
-import { shownName, withListedNames } from "../../names/shownNames.ts";
+import { displayName, withListedNames } from "../../names/shownNames.ts";
 import { isConnected } from "../clusterSelectors.ts";
 import { getAnswerViaReplica } from "../search/clientResults.ts";
 import { type MarkedResult, markResults } from "../search/markedResults.ts";
@@ -34,7 +34,7 @@ export interface ShardPreview extends MergedAnswer {
   readonly parts: readonly PreviewPart[];
   readonly items: MergedItems;
   /** The items that are wrong or missing because their latest write is lost or at risk. */
-  readonly losses?: ReadonlyMap<string, LossMark>;
+  readonly lossMarks?: ReadonlyMap<string, LossMark>;
 }
 
 interface ShardAnswer {
@@ -46,8 +46,8 @@ interface ShardAnswer {
 }
 
 function predictShardRead({ facts, targets }: ShardComparison, client: ClientId): ReadPrediction {
-  const predictAt = (readsAt: ReplicaId): ReadPrediction =>
-    predictRead({ ...facts, clients: facts.clients.map((entry) => ({ ...entry, readsAt })) }, client);
+  const predictAt = (readReplica: ReplicaId): ReadPrediction =>
+    predictRead({ ...facts, clients: facts.clients.map((entry) => ({ ...entry, readReplica })) }, client);
   const attempts = targets.map(predictAt);
   const answered = attempts.filter(({ replicaId }) => replicaId !== undefined);
   return answered.find(({ waits }) => waits !== "yes") ?? answered[0] ?? attempts[0] ?? predictRead(facts, client);
@@ -58,7 +58,7 @@ function findFault(
   client: ClientId,
   { replicaId, alive, status }: ReplicaFrame,
 ): MachineFault | undefined {
-  const name = shownName(replicaId);
+  const name = displayName(replicaId);
   if (!alive) return { name, state: "down" };
   if (!isConnected(facts.disconnectedLinks, client, replicaId)) return { name, state: "unreachable" };
   return status.conditions.paused ? { name, state: "paused" } : undefined;
@@ -99,7 +99,7 @@ function judgeFound(answer: ShardAnswer | undefined, id: string): Pick<JudgedInS
 function explainAbsence(answer: ShardAnswer | undefined, id: string): MissedNeighbour["why"] | undefined {
   if (answer?.part === undefined) return "notAsked";
   if (answer.part.outcome !== "answered") return answer.part.outcome;
-  const mark = answer.results.find(({ item, isShown }) => item.id === id && !isShown)?.mark;
+  const mark = answer.results.find(({ item, isInAnswer }) => item.id === id && !isInAnswer)?.mark;
   if (isLossMark(mark) || mark === "missing") return "missing";
   return mark === "unsearchable" || mark === "skipped" ? mark : undefined;
 }
@@ -114,7 +114,7 @@ export function buildShardPreview(shardedSearch: ShardedComparison): ShardPrevie
     shards.map(({ shard, comparison }) => ({ shard, neighbours: comparison.trueNearest })),
     k,
   );
-  const search = { number: 0, client, askedAt: at, endedAt: at, outcome, parts };
+  const search = { searchNumber: 0, client, startedAt: at, endedAt: at, outcome, parts };
   if (outcome === "none") return { ...search, neighbours: [], items: { returned: [], trueNearest } };
   const merged = mergeNeighbours(answers, k);
   return {
@@ -124,7 +124,7 @@ export function buildShardPreview(shardedSearch: ShardedComparison): ShardPrevie
       const why = merged.some((hit) => hit.id === id) ? undefined : explainAbsence(answers[shard], id);
       return why === undefined ? [] : { id, shard, why };
     }),
-    losses: new Map(
+    lossMarks: new Map(
       answers.flatMap(({ results }) =>
         results.flatMap(({ mark, item }) => (isLossMark(mark) ? [[item.id, mark] as const] : [])),
       ),

@@ -27,7 +27,7 @@ export function getShownShard({ sharded }: Pick<ShardSelection, "sharded">): num
   return sharded?.selectedShard ?? 0;
 }
 
-/** The names for `shownName`. Compare and the drill show other runs than the open one. */
+/** The names for `displayName`. Compare and the drill show other runs than the open one. */
 export function selectShownNames(
   state: ShardSelection & { readonly shardNames: ShardNames; readonly view: MainViewName },
 ): ShardNames {
@@ -49,7 +49,7 @@ const TROUBLES: readonly ((shard: ShardFrame) => number)[] = [
   ({ counters, doomedWrites, stranded }) => counters.acknowledgedWritesLost + doomedWrites + (stranded?.count ?? 0),
   ({ leader, leaderships }) => Number(leader === undefined && leaderships.length > 0),
   ({ requests }) => countUnsuccessful(requests.writes),
-  ({ quorumHealth }) => quorumHealth.voters - quorumHealth.connectedVoters,
+  ({ quorumHealth }) => quorumHealth.voterCount - quorumHealth.connectedVoters,
 ];
 
 /** The shard that is in the most serious trouble, or else the first shard. */

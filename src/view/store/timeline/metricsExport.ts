@@ -137,7 +137,7 @@ function collectShardMetrics({ sharded, virtualNow }: ExportedFacts): readonly M
   const snapshot = (name: string, kind: Metric["kind"], help: string, { length }: readonly unknown[]) =>
     single(virtualNow, kind, name, help, length);
   const strengths = sharded.shards.map(({ quorumHealth }) => quorumHealth);
-  const short = strengths.filter(({ connectedVoters, voters }) => connectedVoters < voters);
+  const short = strengths.filter(({ connectedVoters, voterCount }) => connectedVoters < voterCount);
   const stopped = strengths.filter(
     ({ connectedVoters, requiredVoters, isBlocked }) => connectedVoters < requiredVoters || isBlocked,
   );

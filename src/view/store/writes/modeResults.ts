@@ -46,7 +46,7 @@ function subtractReplay(result: ModeResult, replayed: ModeResult): ModeResult {
   };
 }
 
-export type ModeFacts = Partial<Pick<ViewState, "modes" | "currentBranch" | "virtualNow" | "shard">>;
+export type ModeFacts = Partial<Pick<ViewState, "modeResults" | "currentBranch" | "virtualNow" | "shard">>;
 
 /**
  * The results of the run's modes, and of those before a switch that replayed the run. A replay meets the faults of all
@@ -54,9 +54,14 @@ export type ModeFacts = Partial<Pick<ViewState, "modes" | "currentBranch" | "vir
  * loss or the mode's own earlier faults. No result mixes two branches: the open run's figures replace recorded ones,
  * unless the replay has moved a mode's faults to another mode, which would make the first look harmless.
  */
-export function listModeResults({ modes = [], currentBranch, virtualNow, shard }: ModeFacts): readonly ModeResult[] {
+export function listModeResults({
+  modeResults = [],
+  currentBranch,
+  virtualNow,
+  shard,
+}: ModeFacts): readonly ModeResult[] {
   // The earlier results describe the whole cluster.
-  if (currentBranch?.modeSwitch === undefined || shard !== undefined) return modes;
+  if (currentBranch?.modeSwitch === undefined || shard !== undefined) return modeResults;
   const { at, to, earlier, replayed } = currentBranch.modeSwitch;
   const startsAtSwitch =
     replayed !== undefined &&
@@ -65,7 +70,9 @@ export function listModeResults({ modes = [], currentBranch, virtualNow, shard }
     !earlier.some((result) => result.mode === to && hasHarmedWrites(result));
   const hidesLosses = (current: ModeResult): boolean =>
     earlier.some((past) => past.mode === current.mode && past.lost + past.atRisk > current.lost + current.atRisk);
-  const visible = modes.filter((result) => result.mode === to || result === modes.at(-1) || !hidesLosses(result));
+  const visible = modeResults.filter(
+    (result) => result.mode === to || result === modeResults.at(-1) || !hidesLosses(result),
+  );
   const recorded = earlier.filter(({ mode }) => visible.every((result) => result.mode !== mode));
   return [
     ...recorded.map((result) => ({ ...result, isRecorded: true })),

@@ -9,7 +9,7 @@ import { isWatchingDrillRun } from "../../store/layout/layers.ts";
 import { isPuzzleOpen } from "../../store/lessons/puzzle.ts";
 import { isPreviewShown } from "../../store/search/searchPanel.ts";
 import { useViewport } from "../shared/browser/useViewport.ts";
-import { AppContext, type AppServices, useCloseDialog, useServices, useView } from "../shared/hooks/appContext.ts";
+import { AppContext, type AppServices, useCloseDialog, useServices, useViewState } from "../shared/hooks/appContext.ts";
 import { Diagram } from "../views/Diagram.tsx";
 import "./app.css";
 import "./aroundStage.css";
@@ -91,7 +91,7 @@ const BackToShards = lazyComponent(
 /** Renders the open dialog. The dialogs are loaded lazily, and `onClose` works even if loading fails. */
 function OpenDialog() {
   // Dialogs act on the real run, so wait until any what-if preview has closed. The list of writes only reads.
-  const kind = useView(({ dialog, preview }) =>
+  const kind = useViewState(({ dialog, preview }) =>
     preview === undefined || dialog?.kind === "writes" ? dialog?.kind : undefined,
   );
   const close = useCloseDialog();
@@ -116,14 +116,14 @@ const DrillText = lazyComponent("The story", () => import("../views/cluster/stor
 
 /** Renders the selected view. Every view except the stage is loaded lazily. */
 function MainView() {
-  const view = useView((state) => state.view);
-  const isPresented = useView((state) => state.isPresenting && hasLessonText(state));
+  const view = useViewState((state) => state.view);
+  const isPresented = useViewState((state) => state.isPresenting && hasLessonText(state));
   // The enlarged stage of a presented lesson leaves no room for a diagram beside it.
   const isNarrow = !useMediaQuery(LARGE_VIEWPORT) || isPresented;
-  const isOfShards = useView(isShardOverview);
+  const isOfShards = useViewState(isShardOverview);
   // The selections already belong to the new shard, so its view waits for its first frame.
-  const awaitsShard = useView(({ sharded, shard }) => sharded !== undefined && sharded.selectedShard !== shard);
-  const isOfMessages = useView((state) => selectMessageDiagramSpan(state) !== undefined);
+  const awaitsShard = useViewState(({ sharded, shard }) => sharded !== undefined && sharded.selectedShard !== shard);
+  const isOfMessages = useViewState((state) => selectMessageDiagramSpan(state) !== undefined);
   if (awaitsShard && isShardView(view)) return null;
   if (view === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
   if (isDiagramName(view)) return <Diagram name={view} />;
@@ -142,14 +142,14 @@ function MainView() {
 
 /** Narrates the run, the followed item or the previewed search. Lessons and puzzles supply their own text. */
 function StageNarration() {
-  const isTaught = useView(hasLessonText);
-  const isOfSearch = useView(
+  const isTaught = useViewState(hasLessonText);
+  const isOfSearch = useViewState(
     (state) => (isPreviewShown(state) || state.resultStory !== undefined) && state.view === "stage",
   );
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
-  const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
-  const followsItem = useView(({ followedItem }) => followedItem !== undefined);
-  const hasStepped = useView(({ stepOutcome }) => stepOutcome !== undefined);
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
+  const followsDrill = useViewState((state) => selectDrillResult(state) !== undefined);
+  const followsItem = useViewState(({ followedItem }) => followedItem !== undefined);
+  const hasStepped = useViewState(({ stepOutcome }) => stepOutcome !== undefined);
   if (isTaught) return null;
   if (isOfSearch && !hasStepped && !isSharded && !followsDrill) return <SearchText />;
   const usual = followsDrill ? <DrillText /> : isSharded ? <ShardText /> : <StoryPanel />;
@@ -158,9 +158,9 @@ function StageNarration() {
 
 /** The random-faults badge and, in a lesson, the button that returns from one shard to the overview. */
 function StageTags() {
-  const isTaught = useView(hasLessonText);
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
-  const hasStage = useView((state) => !isShardOverview(state) && state.view !== "spacetime");
+  const isTaught = useViewState(hasLessonText);
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
+  const hasStage = useViewState((state) => !isShardOverview(state) && state.view !== "spacetime");
   return (
     <div className="stage-tags row">
       {hasStage && isTaught && isSharded ? <BackToShards /> : null}
@@ -173,7 +173,7 @@ function StageTags() {
 function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
-  return useView((state) => {
+  return useViewState((state) => {
     const { view } = state;
     if (hasDiagramStory(state) || fillsPage(state)) return "none";
     if (showsSlides(state)) return "class";
@@ -187,7 +187,7 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
 function VisibleCounters() {
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const hasNoRoom = useMediaQuery(`${NARROW_VIEWPORT}, ${SHORT_VIEWPORT}`);
-  const isWanted = useView(
+  const isWanted = useViewState(
     (state) =>
       (state.isPresenting || !isLarge) &&
       hasLessonText(state) &&
@@ -204,22 +204,22 @@ function KeyboardShortcuts() {
 }
 
 function Page({ services }: { readonly services: AppServices }) {
-  const view = useView((state) => state.view);
+  const view = useViewState((state) => state.view);
   const textLayout = useTextLayout();
-  const hasCard = useView(({ scenario, isScenarioCardHidden }) => scenario !== undefined && !isScenarioCardHidden);
-  const isPage = useView(fillsPage);
-  const hasTimeline = useView(({ layout }) => layout.isTimelineExpanded);
-  const isDrillRun = useView(isWatchingDrillRun);
-  const hasPanel = useView(({ layout }) => layout.sidePanel !== undefined);
-  const isPuzzle = useView(isPuzzleOpen);
+  const hasCard = useViewState(({ scenario, isScenarioCardHidden }) => scenario !== undefined && !isScenarioCardHidden);
+  const isPage = useViewState(fillsPage);
+  const hasTimeline = useViewState(({ layout }) => layout.isTimelineExpanded);
+  const isDrillRun = useViewState(isWatchingDrillRun);
+  const hasPanel = useViewState(({ layout }) => layout.sidePanel !== undefined);
+  const isPuzzle = useViewState(isPuzzleOpen);
   // A presented puzzle adapts the page itself.
-  const isPresented = useView((state) => state.isPresenting) && !isPuzzle;
-  const hasSlides = useView(showsSlides);
-  const isOfShards = useView(isShardOverview);
-  const isBehind = useView(isPreviewPending);
+  const isPresented = useViewState((state) => state.isPresenting) && !isPuzzle;
+  const hasSlides = useViewState(showsSlides);
+  const isOfShards = useViewState(isShardOverview);
+  const isBehind = useViewState(isPreviewPending);
   // Components that draw or cache replicas' names are mounted again when those names change.
-  const namingKey = useView(selectNamingKey);
-  useRootAttribute("computing", useView(isComputingRun) && !isPage ? "" : undefined);
+  const namingKey = useViewState(selectNamingKey);
+  useRootAttribute("computing", useViewState(isComputingRun) && !isPage ? "" : undefined);
   useEffect(() => {
     if (queryParams.has("present")) services.store.getState().startPresenting();
   }, [services]);

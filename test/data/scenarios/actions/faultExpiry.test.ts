@@ -92,8 +92,8 @@ describe("faults that end by themselves", () => {
         fc.array(fc.oneof({ weight: 3, arbitrary: fault }, cut), { minLength: 2, maxLength: 8 }),
         (actions) => {
           const { state } = play(runOf(actions));
-          expect(state.members.map(({ alive }) => alive)).toEqual([true, true, true, true, true]);
-          expect(state.members.map(({ conditions }) => conditions)).toEqual(state.members.map(() => HEALTHY));
+          expect(state.replicas.map(({ alive }) => alive)).toEqual([true, true, true, true, true]);
+          expect(state.replicas.map(({ conditions }) => conditions)).toEqual(state.replicas.map(() => HEALTHY));
           expect([...state.network.links.values()].filter(({ isDisconnected }) => isDisconnected)).toEqual([]);
           expect([state.activeFaults, state.network.partitions, state.network.linkFaults]).toEqual([[], [], []]);
         },
@@ -116,8 +116,8 @@ describe("faults that end by themselves", () => {
         );
         expect([activeFaults, network.partitions]).toEqual([[], []]);
         for (const { state } of run.shards) {
-          expect(state.members.map(({ alive, conditions }) => ({ alive, conditions }))).toEqual(
-            state.members.map(() => ({ alive: true, conditions: HEALTHY })),
+          expect(state.replicas.map(({ alive, conditions }) => ({ alive, conditions }))).toEqual(
+            state.replicas.map(() => ({ alive: true, conditions: HEALTHY })),
           );
           expect([...state.network.links.values()].filter(({ isDisconnected }) => isDisconnected)).toEqual([]);
         }
@@ -132,7 +132,7 @@ describe("faults that end by themselves", () => {
     fc.assert(
       fc.property(spans, (all) => {
         const made = runOf(all.map((one) => ({ do: "crash", replica: "r2", ...text(one) })));
-        play(made, (now) => expect(made.run.state.members[1]?.alive).toBe(!all.some(lasts(now))));
+        play(made, (now) => expect(made.run.state.replicas[1]?.alive).toBe(!all.some(lasts(now))));
       }),
       { numRuns: caseCount(100, 10) },
     );

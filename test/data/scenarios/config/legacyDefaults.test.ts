@@ -51,7 +51,7 @@ function contentOf(modelVersion: number, workload: Partial<WorkloadConfig> = {})
   };
   return {
     inputs,
-    moment: { at: seconds(5), events: undefined, hash: undefined },
+    moment: { at: seconds(5), eventCount: undefined, hash: undefined },
     speed: 1,
     isPlaying: false,
     lesson: undefined,

@@ -6,7 +6,7 @@ import { listOptionFields, option } from "../../../../src/data/scenarios/config/
 import { withOption } from "../../../../src/data/scenarios/config/optionPaths.ts";
 import { OPTION_SECTIONS } from "../../../../src/data/scenarios/config/optionSections.ts";
 import { controller, controllerShape } from "../../../../src/data/scenarios/controller/controllerOptions.ts";
-import { flag, listSchema } from "../../../../src/data/scenarios/parsing/validators.ts";
+import { booleanSchema, listSchema } from "../../../../src/data/scenarios/parsing/validators.ts";
 import { checkSetup, configOfSetup } from "../../../../src/drill/clusterSetup.ts";
 import { renderOptionTable } from "../../../generate/optionTables.ts";
 
@@ -27,16 +27,16 @@ describe("a declared option", () => {
   );
 
   it("stays out of the configuration of a nested section if it has its neutral value", () => {
-    for (const { section, path, facts } of options) {
-      if (!("neutral" in facts && section.includes("."))) continue;
+    for (const { section, path, metadata } of options) {
+      if (!("neutral" in metadata && section.includes("."))) continue;
       const plain = withOption({}, section, {});
-      expect(configOfSetup(withOption(plain, path, facts.neutral)), path).toStrictEqual(configOfSetup(plain));
+      expect(configOfSetup(withOption(plain, path, metadata.neutral)), path).toStrictEqual(configOfSetup(plain));
     }
   });
 
   it("states the default that a controller really has", () => {
-    for (const [name, { facts }] of listOptionFields(controllerShape))
-      if ("default" in facts) expect(controller.read({})).toHaveProperty(name, facts.default);
+    for (const [name, { metadata }] of listOptionFields(controllerShape))
+      if ("default" in metadata) expect(controller.read({})).toHaveProperty(name, metadata.default);
   });
 
   it("keeps its released position in the configuration", () => {
@@ -45,7 +45,7 @@ describe("a declared option", () => {
   });
 
   it("needs a type for the reference if its validator does not tell one", () => {
-    const flags = option(listSchema(flag), { ifOmitted: "none", description: "Flags." });
+    const flags = option(listSchema(booleanSchema), { ifOmitted: "none", description: "Flags." });
     expect(() => renderOptionTable({ flags })).toThrow('Give the option a "type"');
   });
 });

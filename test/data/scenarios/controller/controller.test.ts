@@ -186,7 +186,7 @@ describe("the controller's region", () => {
     [{ do: "cut", from: "west", to: "c1" }, "up"],
     [{ do: "cut", from: "west", to: "east", for: "1s" }, "up"],
   ])("after %j leaves it %s", (action, status) => {
-    expect(run({ ...inZone, ...act(action) })).toMatchObject({ controller: { status }, leftOut: [] });
+    expect(run({ ...inZone, ...act(action) })).toMatchObject({ controller: { status }, actionWarnings: [] });
   });
 });
 

@@ -39,7 +39,7 @@ describe.each(PRESETS)("the settings of $name", (preset) => {
       setting,
       format.choices ? fc.constantFrom(...format.choices) : anyValue.filter((text) => "value" in format.parse(text)),
     ]);
-    const hasSize = rows.some(({ options }) => options.includes("cluster.replicas"));
+    const hasSize = rows.some(({ optionPaths }) => optionPaths.includes("cluster.replicas"));
     const property = fc.property(
       fc.record(Object.fromEntries(values), { requiredKeys: [] }),
       fc.integer({ min: 1, max: 7 }),

@@ -167,7 +167,7 @@ it("round-trips any lesson and its run through a file", () => {
 it("round-trips any lesson and its run through a link", () => {
   fc.assert(
     fc.property(anyInputs, anyLesson, instant, (inputs, lessonDefinition, at) => {
-      const moment = { at, events: undefined, hash: undefined };
+      const moment = { at, eventCount: undefined, hash: undefined };
       const view = { lesson: undefined, panel: undefined, view: undefined, branch: undefined, branches: [] };
       const read = readLink(linkFragment({ inputs, moment, speed: 1, isPlaying: false, ...view, lessonDefinition }));
       if (!read.ok) throw new Error(read.problem);

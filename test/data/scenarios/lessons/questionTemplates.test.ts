@@ -42,7 +42,7 @@ function offered(commands: readonly TimedCommand[], from = seconds(5)) {
 }
 
 const has = (found: ReturnType<typeof offered>, wanted: Measure) =>
-  found.some(({ askable }) => isSameMeasure(askable.measure, wanted));
+  found.some(({ template }) => isSameMeasure(template.measure, wanted));
 
 describe("the questions that are offered", () => {
   const crash = { at: seconds(6), command: { kind: "crash", replicaId: replicaId(1) } } as const;
@@ -52,7 +52,7 @@ describe("the questions that are offered", () => {
     expect(found.length).toBeGreaterThan(10);
     const proposed = found.flatMap((answered) => {
       const question = suggestedQuestion(answered, seconds(9));
-      const { measure, unit } = answered.askable;
+      const { measure, unit } = answered.template;
       return answerKindsOf(measure).map((kind) => ({
         ...question,
         ...suggestedAnswerKind(kind, unit, answered.answer.value),

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { linkFragment, readLink } from "../../../../src/data/link/link.ts";
-import type { ActionFile } from "../../../../src/data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../../../../src/data/scenarios/actions/actionSchema.ts";
 import { inputsDigest, runToScenario, scenarioToInputs } from "../../../../src/data/scenarios/exportScenario.ts";
 import { parseScenarioText } from "../../../../src/data/scenarios/parsing/scenarioText.ts";
 import { compileScenario } from "../../../../src/data/scenarios/scenario.ts";
@@ -38,7 +38,7 @@ describe("a sharded cluster", () => {
     const file = runToScenario(inputs, { at: seconds(21), speed: 1 });
     const back = scenarioToInputs(JSON.parse(JSON.stringify(file)));
     expect(back.ok && inputsDigest(back.value)).toBe(inputsDigest(inputs));
-    const moment = { at: seconds(21), events: undefined, hash: undefined };
+    const moment = { at: seconds(21), eventCount: undefined, hash: undefined };
     const beside = { lesson: undefined, panel: undefined, view: undefined, branch: undefined, branches: [] };
     const read = readLink(linkFragment({ inputs, moment, speed: 1, isPlaying: false, ...beside }));
     expect(read.ok && inputsDigest(read.content.inputs)).toBe(inputsDigest(inputs));
@@ -62,7 +62,7 @@ describe("a sharded cluster", () => {
   });
 
   it("puts machines that join later on the unnamed side of a partition", () => {
-    const actions: ActionFile[] = [
+    const actions: EncodedAction[] = [
       { at: "1s", do: "partition", groups: [["m1"]] },
       { at: "2s", do: "addMachine" },
     ];
@@ -77,7 +77,7 @@ describe("a sharded cluster", () => {
   const zones = { east: ["m1", "m2", "m3"], west: ["m4", "m5", "m6"] };
 
   it("supports actions and latencies for whole zones", () => {
-    const actions: ActionFile[] = [
+    const actions: EncodedAction[] = [
       { at: "1s", do: "crash", zone: "east", for: "1s" },
       { at: "3s", do: "isolate", zone: "west" },
     ];

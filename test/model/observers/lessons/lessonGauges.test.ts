@@ -139,7 +139,7 @@ describe("a write", () => {
     run.command({ kind: "wipe", replicaId: r3 });
     run.runUntil(millis(2_500));
     // The snapshot includes the first write, which is not acknowledged yet.
-    expect(run.state.members[2]?.disk.snapshot.lastIncludedIndex).toBe(3);
+    expect(run.state.replicas[2]?.disk.snapshot.lastIncludedIndex).toBe(3);
     expect(read("copies")).toBe(null);
     run.runUntil(seconds(3));
     expect(read("copies")).toBe(3);

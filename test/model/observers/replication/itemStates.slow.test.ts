@@ -56,7 +56,7 @@ function isNewer(a: Version | undefined, b: Version | undefined): boolean {
 
 /** Versions of `id` that are in flight to a replica, or logged there but not applied. */
 function referenceIncoming(run: InlineRun, slot: number, id: string): readonly Version[] {
-  const member = assertDefined(run.state.members[slot], "a member");
+  const member = assertDefined(run.state.replicas[slot], "a member");
   const messages = run.state.queue
     .unordered()
     .flatMap((queued) => (queued.to === member.id && queued.kind === "message" ? [queued.message] : []));
@@ -72,8 +72,8 @@ function referenceIncoming(run: InlineRun, slot: number, id: string): readonly V
 
 /** Whether a leader sends a whole snapshot to `slot`. */
 function isSent(run: InlineRun, slot: number): boolean {
-  const id = replicaIds(run.state.members.length)[slot];
-  return run.state.members.some(({ alive, status }) =>
+  const id = replicaIds(run.state.replicas.length)[slot];
+  return run.state.replicas.some(({ alive, status }) =>
     status.progress.some((peer) => alive && peer.replicaId === id && peer.state === "snapshot"),
   );
 }
@@ -89,7 +89,7 @@ function awaitsRefresh(run: InlineRun, slot: number, id: string, { term, logInde
 }
 
 function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaItemState {
-  const member = assertDefined(run.state.members[slot], "a member");
+  const member = assertDefined(run.state.replicas[slot], "a member");
   if (!member.alive) return "absent";
   const truth = monitorOf(run.state).truth.latestById.get(id);
   if (truth !== undefined && awaitsRefresh(run, slot, id, truth.version)) return "unsearchable";
@@ -141,7 +141,7 @@ function expectRight(
   seen: Set<ReplicaItemState>,
 ): void {
   for (const [slot, { itemStates, alive }] of replicas.entries()) {
-    expect(alive).toBe(run.state.members[slot]?.alive);
+    expect(alive).toBe(run.state.replicas[slot]?.alive);
     const names = Array.from(itemStates, (byte) => assertDefined(REPLICA_ITEM_STATES[byte], "a name"));
     for (const name of names) seen.add(name);
     if (isSent(run, slot)) continue;
@@ -220,7 +220,7 @@ describe("item states", () => {
       run.runUntil(seconds(12));
       const { truth } = monitorOf(run.state);
       const { replicas } = new ItemLedger(1).holdings(run.state, truth, INITIAL_HOLDINGS_CURSOR);
-      expect(run.state.members[1]?.disk.snapshot.lastIncludedIndex).toBeGreaterThan(0);
+      expect(run.state.replicas[1]?.disk.snapshot.lastIncludedIndex).toBeGreaterThan(0);
       for (const replica of replicas.slice(0, 2)) {
         for (const name of ["missing", "outdated", "ghost"] as const) expect(countIn(replica, name)).toBe(0);
         expect(countIn(replica, "unconfirmedDelete")).toBeGreaterThan(5);

@@ -6,7 +6,7 @@ import { liveLeader } from "../../../../src/model/cluster/world.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { createSurvivalTest, findContenders } from "../../../../src/model/observers/replication/logSurvival.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
-import { logEnd } from "../../../../src/model/replica/log.ts";
+import { lastLogVersion } from "../../../../src/model/replica/log.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 
@@ -22,5 +22,5 @@ it("lets every voter win, and the last entry survive, if the logs are equal when
   const { truth } = monitorOf(run.state);
   expect(liveLeader(run.state)).toBeUndefined();
   expect(findContenders(run.state, truth, undefined)).toHaveLength(config.cluster.replicaCount);
-  expect(createSurvivalTest(run.state, truth)(logEnd(leader.disk))).toBe(true);
+  expect(createSurvivalTest(run.state, truth)(lastLogVersion(leader.disk))).toBe(true);
 });

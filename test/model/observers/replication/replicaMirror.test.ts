@@ -19,7 +19,7 @@ import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 
 function expectMirrored(run: Run): void {
-  for (const member of run.state.members) {
+  for (const member of run.state.replicas) {
     const store = run.replicas.get(member.id)?.store;
     expect(mirrorOf(member)?.items).toEqual(store?.items);
   }
@@ -35,7 +35,7 @@ describe("the mirror of a replica", () => {
       const run = runWithDataChurn(seed, seconds(8), (at) => {
         expectMirrored(at);
         undone = at.state.counters.entriesRolledBack;
-        for (const member of at.state.members) {
+        for (const member of at.state.replicas) {
           const mirror = mirrorOf(member);
           if (mirror !== undefined && mirror === before.get(member.id)) followed += 1;
           before.set(member.id, mirror);
@@ -66,7 +66,7 @@ describe("the mirror of a replica", () => {
     const config = dataChurnConfig(2);
     const workload = { ...DEFAULT_WORKLOAD, ...config.workload, writesPerSecond: 1_000, maxOpen: 1_000 };
     const run = new InlineRun({ ...config, workload }, tinyDataset);
-    const member = assertDefined(run.state.members[0], "a member");
+    const member = assertDefined(run.state.replicas[0], "a member");
     const end = seconds(LOG_CAPACITY / 1_000 + 4);
     let made = 0;
     let mirror: ReplicaMirror | undefined;
@@ -112,7 +112,7 @@ describe("the mirror of a replica", () => {
   it("finds that a disk does not hold what its replica says it has applied", () => {
     const run = withMonitor(new InlineRun(dataChurnConfig(2), tinyDataset));
     run.runUntil(seconds(2));
-    const member = assertDefined(run.state.members[1], "a member");
+    const member = assertDefined(run.state.replicas[1], "a member");
     expect(mirrorOf(member)).toBeDefined();
     member.disk.entries.splice(3, 1);
     expect(() => mirrorOf(member)).toThrow("what r2 says it has applied is not what its disk holds");

@@ -137,10 +137,10 @@ it("remembers only open requests, and a bounded number of outages", () => {
   expect(monitorOf(run.state).openRequests.size).toBe(
     run.state.clients.flatMap(({ openOperations }) => openOperations).length,
   );
-  const history = { spans: [], omitted: 0 };
+  const history = { spans: [], omittedCount: 0 };
   for (let at = 0; at < MAX_WRITE_OUTAGES + 7; at += 1)
     addOutageSpan(history, { from: seconds(at), to: seconds(at + 0.5), isOngoing: false, waits: [] });
-  expect([history.spans.length, history.omitted]).toEqual([MAX_WRITE_OUTAGES, 7]);
+  expect([history.spans.length, history.omittedCount]).toEqual([MAX_WRITE_OUTAGES, 7]);
 });
 
 it("measures a comparison's span from its start, with the earlier writes that end in it", () => {

@@ -61,7 +61,7 @@ class ReferenceChecker {
 
   readonly observer: Observer = {
     replica: (id) => {
-      const { disk } = assertDefined(this.#state.members[id - 1], "a replica");
+      const { disk } = assertDefined(this.#state.replicas[id - 1], "a replica");
       for (const entry of disk.entries.slice(-100)) {
         if (this.#seen.has(entry)) continue;
         this.#termBefore.set(`${entry.term} ${entry.index}`, assertDefined(termAt(disk, entry.index - 1), "a term"));

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { logIndex, term } from "../../../../src/base/ids.ts";
-import { nextBelow, nextFraction, type RngState, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { nextFraction, type RngState, randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { ChangeLog } from "../../../../src/model/observers/replication/itemChangeLog.ts";
 import { FixedQueries, IncrementalTopK } from "../../../../src/model/observers/search/incrementalTopK.ts";
 import type { Embedding, Item } from "../../../../src/model/protocol/item.ts";
@@ -26,14 +26,14 @@ class RandomItemSet {
   #count = 0;
 
   constructor(seed: number) {
-    this.rng = rngStream(seed, Stream.faults);
+    this.rng = rngStream(seed, StreamKind.faults);
     // There are fewer embeddings than items, so ties are frequent.
     this.embeddings = Array.from({ length: 90 }, () => randomEmbedding(this.rng));
   }
 
   put(id: string): void {
     this.#count += 1;
-    const embedding = assertDefined(this.embeddings[nextBelow(this.rng, this.embeddings.length)], "an embedding");
+    const embedding = assertDefined(this.embeddings[randomIntBelow(this.rng, this.embeddings.length)], "an embedding");
     const version = { term: term(1), logIndex: logIndex(this.#count) };
     this.#set(id, { id, embedding, payload: { kind: "colour", name: id, hex: "#808080" }, version });
   }
@@ -66,9 +66,9 @@ describe("incremental top-k lists", () => {
     for (let round = 0; round < 300; round += 1) {
       // Long runs of deletes use up the lists' spare entries.
       const deletes = round % 100 > 40 ? 80 : 20;
-      for (let change = nextBelow(shop.rng, 6); change >= 0; change -= 1) {
-        const id = `i-${nextBelow(shop.rng, 180)}`;
-        if (nextBelow(shop.rng, 100) < deletes) shop.delete(id);
+      for (let change = randomIntBelow(shop.rng, 6); change >= 0; change -= 1) {
+        const id = `i-${randomIntBelow(shop.rng, 180)}`;
+        if (randomIntBelow(shop.rng, 100) < deletes) shop.delete(id);
         else shop.put(id);
       }
       lists.applyChanges(assertDefined(shop.log.changesSince(known), "changes"), () => shop.items.values());

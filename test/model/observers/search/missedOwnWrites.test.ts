@@ -14,7 +14,7 @@ import { withMonitor } from "../../../support/withMonitor.ts";
 
 function missedIn(run: InlineRun, client: number): MissedWrite | undefined {
   const extent = { end: run.state.now, lastSequence: run.state.eventSequence.last, branch: 0 };
-  const playback = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, failure: undefined, extent };
+  const playback = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, runError: undefined, extent };
   return buildFrame(run.state, playback).clients[client - 1]?.missedWrite;
 }
 

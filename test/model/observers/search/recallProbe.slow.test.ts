@@ -36,7 +36,7 @@ const ring: DatasetContent = {
 
 /** Whether a replica has applied a delete of `id` newer than `version`, in its log or its snapshot. */
 function isDeletedHere(run: InlineRun, slot: number, { id, version }: Item): boolean {
-  const { disk, status } = assertDefined(run.state.members[slot], "a member");
+  const { disk, status } = assertDefined(run.state.replicas[slot], "a member");
   const { lastIncludedTerm, lastIncludedIndex } = disk.snapshot;
   const inLog = disk.entries
     .filter(({ index, operation }) => index <= status.lastApplied && operation.kind === "delete" && operation.id === id)
@@ -148,7 +148,7 @@ describe("the continuous probe", () => {
     const run = withMonitor(new InlineRun(defaultRun(7), datasetByName("products")));
     const told = () => monitorOf(run.state).outbox.events.filter(({ fact }) => fact.kind === "storeDiffers");
     run.runUntil(seconds(2.5));
-    assertDefined(run.state.members[1], "r2").disk.entries.splice(3, 1);
+    assertDefined(run.state.replicas[1], "r2").disk.entries.splice(3, 1);
     run.runUntil(seconds(6));
     expect(told()).toMatchObject([{ at: seconds(3), source: "world", fact: { replicaId: replicaId(2) } }]);
     expect(monitorOf(run.state).outbox.recalls.at(-1)?.recall).toEqual([

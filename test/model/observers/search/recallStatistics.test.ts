@@ -15,7 +15,7 @@ it("throws with the time and seed if a replica's store differs from its log", ()
   const run = withMonitor(new InlineRun(defaultRun(7), datasetByName("products")));
   run.state.observer = combineObservers([new RecallProbe(run.state).observer]);
   run.runUntil(seconds(2.5));
-  run.state.members[1]?.disk.entries.splice(3, 1);
+  run.state.replicas[1]?.disk.entries.splice(3, 1);
   expect(() => run.runUntil(seconds(4))).toThrow(
     new InvariantError("the data on r2 differs from its log (at 3 s, seed 7): its recall is unknown"),
   );

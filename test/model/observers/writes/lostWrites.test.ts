@@ -2,7 +2,14 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, nameOf, type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
-import { nextBelow, nextBetween, nextChance, nextFraction, rngStream, Stream } from "../../../../src/base/rng.ts";
+import {
+  nextBetween,
+  nextChance,
+  nextFraction,
+  randomIntBelow,
+  rngStream,
+  StreamKind,
+} from "../../../../src/base/rng.ts";
 import { addTime, type Micros, millis, NEVER, seconds, timeBetween } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
@@ -31,7 +38,7 @@ function afterTheCrash(): InlineRun {
   const run = withMonitor(new InlineRun(config, tinyDataset));
   run.runUntil(seconds(3));
   const leader = assertDefined(
-    run.state.members.find(({ status }) => status.role === "leader"),
+    run.state.replicas.find(({ status }) => status.role === "leader"),
     "a leader",
   ).id;
   run.command({ kind: "partition", groups: [[leader, clientId(1), clientId(2)]] });
@@ -49,7 +56,7 @@ function frameAt(run: InlineRun, at: Micros) {
     isPlaying: true,
     playbackRate: 1,
     actualRate: 1,
-    failure: undefined,
+    runError: undefined,
     extent,
   });
 }
@@ -103,11 +110,11 @@ describe("the list of replicas that held a lost write", () => {
 
   it("is told in one sentence, of all replicas and of one too", () => {
     const words = (slots: readonly number[], count = 5) =>
-      describeLostWrites({ count, holders: new Set(slots), isOver: true, replicas: 3 });
+      describeLostWrites({ count, holders: new Set(slots), isOver: true, replicaCount: 3 });
     expect(words([0])).toBe("5 acknowledged writes are lost: only r1 had them.");
     expect(words([1, 0], 1_200)).toBe("1,200 acknowledged writes are lost: only r1 and r2 had them.");
     expect(words([2, 1, 0], 1)).toBe("1 acknowledged write is lost: every replica had it.");
-    const removal = { count: 1, removed: "p-259", holders: new Set([1]), isOver: true, replicas: 3 };
+    const removal = { count: 1, removed: "p-259", holders: new Set([1]), isOver: true, replicaCount: 3 };
     expect(describeLostWrites(removal)).toBe("The deletion of p-259 is lost: only r2 had it.");
     expect(words([], 0)).toBe("");
   });
@@ -145,14 +152,14 @@ interface Acknowledged {
  * as still in progress.
  */
 function lossesByTheDocs(seed: number) {
-  const rng = rngStream(seed, Stream.faults, 41);
+  const rng = rngStream(seed, StreamKind.faults, 41);
   const saved: Acknowledged[] = [];
-  const look = ({ state: { members } }: InlineRun) => {
+  const look = ({ state: { replicas } }: InlineRun) => {
     for (const write of saved) {
       const isSame = (version: Version) => (other: Acknowledged) => compareVersions(other.version, version) === 0;
       const alike = saved.filter(({ id }) => id === write.id);
       if (write.isLost || alike.some(({ beganAt }) => beganAt > write.endedAt)) continue;
-      const held = members.flatMap(({ disk: { leaderlessDisk } }) => [
+      const held = replicas.flatMap(({ disk: { leaderlessDisk } }) => [
         ...(leaderlessDisk?.versions.get(write.id) ?? []),
         ...(leaderlessDisk?.hints ?? []).map(({ stored }) => stored).filter(({ id }) => id === write.id),
       ]);
@@ -171,7 +178,7 @@ function lossesByTheDocs(seed: number) {
     },
   ]);
   for (let turn = 0; turn < 8; turn += 1) {
-    const id = replicaId(1 + nextBelow(rng, 3));
+    const id = replicaId(1 + randomIntBelow(rng, 3));
     const drift = nextChance(rng, 0.5) ? nextFraction(rng) - 0.5 : 0;
     run.command({ kind: "clock", replicaId: id, offset: millis(nextBetween(rng, -2_000, 2_000)), drift });
     if (nextChance(rng, 0.3)) run.command({ kind: "isolate", replicaId: id });
@@ -233,7 +240,7 @@ describe("a write that an older one with a later stamp has replaced", () => {
     const cluster = { replicaCount: 3, writeQuorum: 2, readQuorum: 1 };
     const { run, monitor } = runLeaderlessWithFaults({ seed, wrongClock: seconds(2), cluster });
     const truth = assertDefined(monitor.truth.leaderless, "the truth where nobody leads");
-    expect(itemsWritten(truth).flatMap((id) => writesAbsentFrom(truth, run.state.members, id))).toEqual([]);
+    expect(itemsWritten(truth).flatMap((id) => writesAbsentFrom(truth, run.state.replicas, id))).toEqual([]);
     expect(monitor.lostWrites).toBeGreaterThan(0);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { combineObservers } from "../../../../src/model/observers/combineObservers.ts";
@@ -32,7 +32,7 @@ function play(run: InlineRun, ...commands: readonly Command[]) {
     run.command(command);
     run.runFor(seconds(2));
   }
-  return readState(run).modes;
+  return readState(run).modeResults;
 }
 
 const QUORUM: Command = { kind: "setMode", mode: "quorum" };
@@ -71,11 +71,11 @@ it("divides the loss of writes that every replica had stored", () => {
   const run = startRun(1);
   run.runFor(seconds(2));
   play(run, QUORUM, ...replicaIds(3).map((id): Command => ({ kind: "crash", replicaId: id })));
-  const acknowledged = readState(run).modes.map((one) => one.acknowledged);
+  const acknowledged = readState(run).modeResults.map((one) => one.acknowledged);
   for (const id of replicaIds(3)) run.command({ kind: "wipe", replicaId: id });
   run.runFor(millis(1));
   expect(Math.min(...acknowledged)).toBeGreaterThan(100);
-  expect(readState(run).modes.map(({ lost }) => lost)).toEqual(acknowledged);
+  expect(readState(run).modeResults.map(({ lost }) => lost)).toEqual(acknowledged);
 });
 
 it("agrees with the trace, and adds up to the run's totals, under random partitions and switches", () => {
@@ -101,15 +101,15 @@ it("agrees with the trace, and adds up to the run's totals, under random partiti
         },
       },
     ]);
-    const rng = rngStream(seed, Stream.faults, 1);
+    const rng = rngStream(seed, StreamKind.faults, 1);
     for (let step = 0; step < 20; step += 1) {
       const choices: Command[] = [
         { kind: "heal" },
         ...[1, 2, 3].map(isolate),
         ...MODES.map((mode): Command => ({ kind: "setMode", mode })),
       ];
-      run.command(assertDefined(choices[nextBelow(rng, choices.length)], "a command"));
-      run.runFor(millis(1 + nextBelow(rng, 900)));
+      run.command(assertDefined(choices[randomIntBelow(rng, choices.length)], "a command"));
+      run.runFor(millis(1 + randomIntBelow(rng, 900)));
       const { modes } = captureRunFrame(run);
       expect(modes.at(-1)?.mode).toBe(run.state.config.cluster.mode);
       for (const one of modes) {
@@ -122,7 +122,7 @@ it("agrees with the trace, and adds up to the run's totals, under random partiti
         if (one.mode !== "asynchronous") expect(one.counters.acknowledgedWritesLost, `seed ${seed}`).toBe(0);
       }
       const state = readState(run);
-      const sum = (key: "lost" | "atRisk") => state.modes.reduce((total, one) => total + one[key], 0);
+      const sum = (key: "lost" | "atRisk") => state.modeResults.reduce((total, one) => total + one[key], 0);
       expect(selectLossFigures(state)).toMatchObject({ lost: sum("lost"), atRisk: sum("atRisk") });
       expect(modes.map(({ failures }) => failures).reduce(addFailures)).toEqual(
         Object.values(state.requests?.writes.failuresByClient ?? {}).reduce(addFailures, NO_FAILURES),

@@ -11,7 +11,7 @@ import { hasEntry } from "../../../../src/model/observers/replication/logSurviva
 import { computeLosses, missingWrites } from "../../../../src/model/observers/writes/lostWrites.ts";
 import { buildStrandedPart, listStrandedWrites } from "../../../../src/model/observers/writes/strandedWrites.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
-import { logEnd } from "../../../../src/model/replica/log.ts";
+import { lastLogVersion } from "../../../../src/model/replica/log.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 
@@ -49,14 +49,14 @@ describe.each(["before", "after"])("with the wipe %s the acknowledgement arrives
     const leader = assertDefined(liveLeader(state), "a leader");
     run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-01" } });
     stepUntil(run, () => listCopiesInFlight(run).length > 0);
-    const version = logEnd(leader.disk);
+    const version = lastLogVersion(leader.disk);
     delayCopies(run, 0.1);
     const awaitAcknowledgement = () => stepUntil(run, () => state.counters.writesAcknowledged === 1);
     if (order === "after") awaitAcknowledgement();
     run.command({ kind: "wipe", replicaId: leader.id });
     awaitAcknowledgement();
     const monitor = monitorOf(state);
-    const isStored = () => state.members.some((member) => hasEntry(monitor.truth, member, version));
+    const isStored = () => state.replicas.some((member) => hasEntry(monitor.truth, member, version));
     expect(isStored()).toBe(false);
     return { run, monitor, isStored, leader };
   }
@@ -109,7 +109,7 @@ describe.each(["before", "after"])("with the wipe %s the acknowledgement arrives
 
   it("is lost at once if the followers lose their disks too", () => {
     const { run, monitor, leader } = wipeLeader();
-    for (const { id } of run.state.members) if (id !== leader.id) run.command({ kind: "wipe", replicaId: id });
+    for (const { id } of run.state.replicas) if (id !== leader.id) run.command({ kind: "wipe", replicaId: id });
     expect(monitor.lostWrites).toBe(1);
   });
 });
@@ -129,16 +129,16 @@ describe("a write that only paused followers have buffered", () => {
     run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-02" } });
     run.runUntil(seconds(3));
     const leader = assertDefined(liveLeader(state), "a leader");
-    const followers = state.members.map(({ id }) => id).filter((id) => id !== leader.id);
+    const followers = state.replicas.map(({ id }) => id).filter((id) => id !== leader.id);
     for (const replicaId of followers) run.command({ kind: "pause", replicaId });
     run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-01" } });
     stepUntil(run, () => state.counters.writesAcknowledged === 2);
-    const version = logEnd(leader.disk);
+    const version = lastLogVersion(leader.disk);
     run.runUntil(seconds(3.5));
     run.command({ kind: "wipe", replicaId: leader.id });
     run.runUntil(seconds(8));
     const monitor = monitorOf(state);
-    const isStored = () => state.members.some((member) => hasEntry(monitor.truth, member, version));
+    const isStored = () => state.replicas.some((member) => hasEntry(monitor.truth, member, version));
     expect(isStored()).toBe(false);
     return { run, monitor, isStored, followers };
   }

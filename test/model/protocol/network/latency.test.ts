@@ -1,7 +1,7 @@
 // Checks the computed 99th percentile of each latency distribution against samples.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { rngStream, Stream } from "../../../../src/base/rng.ts";
+import { rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { type Micros, micros, millis } from "../../../../src/base/units.ts";
 import { drawLatency } from "../../../../src/model/network/latency.ts";
 import { type LatencyModel, p99Latency } from "../../../../src/model/protocol/network/latency.ts";
@@ -36,7 +36,7 @@ describe("the p99 latency", () => {
   it("is exceeded by about 1% of samples", () => {
     fc.assert(
       fc.property(any, fc.nat(1_000), (model, seed) => {
-        const rng = rngStream(seed, Stream.link);
+        const rng = rngStream(seed, StreamKind.link);
         const drawn = Array.from({ length: 10_000 }, () => drawLatency(rng, model));
         const above = (limit: Micros) => drawn.filter((value) => value > limit).length / drawn.length;
         const usual = p99Latency(model);

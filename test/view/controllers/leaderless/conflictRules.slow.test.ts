@@ -37,7 +37,7 @@ describe("the conflict rule after a partition", () => {
     const page = await openAfterHeal();
     const { session, store } = page;
     expect(selectStory(store.getState())).toMatchObject({
-      sentence: "One shoe has two conflicting versions.",
+      headline: "One shoe has two conflicting versions.",
       reason: "Ireland made it a winter boot, and Virginia a beach sandal. The last write wins.",
       question: "Who can still find it?",
     });
@@ -130,7 +130,7 @@ describe("a run without a conflict", () => {
     const { at } = await session.inputs();
     await session.seek(addTime(at, seconds(3.5)));
     await vi.waitFor(() => expect(store.getState().conflict?.id).toBe("shoe-1"));
-    expect(selectStory(store.getState()).sentence).toBe("One shoe has two conflicting versions.");
+    expect(selectStory(store.getState()).headline).toBe("One shoe has two conflicting versions.");
     await undoRun(page);
     expect((await session.inputs()).inputs.commands.some(({ command }) => command.kind === "write")).toBe(false);
   });

@@ -61,24 +61,24 @@ async function move(page: AppServices, number: number, place: number): Promise<v
 
 it("previews the selected values, then restores the real run with its history", async () => {
   const { page, offer, scenario } = await atAnswer("forty-orders");
-  const { runHash, feed, lanes } = page.store.getState();
+  const { runHash, eventFeed, lanes } = page.store.getState();
   const content = await captureOpenRun(page);
   onTestFinished(startWhatIf(page, offer));
   await move(page, 0, 1);
   const shown = page.store.getState();
   expect(titleOf(page)).toBe("Orders lost: 18 (was 40). Orders acknowledged: 18 (was 40).");
   expect(countLostWrites(shown).total).toBe(18);
-  expect(shown.feed.filter(({ fact }) => fact.kind === "writeAcknowledged")).toHaveLength(18);
+  expect(shown.eventFeed.filter(({ fact }) => fact.kind === "writeAcknowledged")).toHaveLength(18);
   // Autosave and links still refer to the real run.
   expect(await captureOpenRun(page)).toEqual(content);
 
   await move(page, 1, 1);
   expect(titleOf(page)).toMatch(/^Orders lost: 0 \(was 18\)/);
   await move(page, 1, 0);
-  expect(page.store.getState().feed).toEqual(shown.feed);
+  expect(page.store.getState().eventFeed).toEqual(shown.eventFeed);
   page.store.getState().resetWhatIf();
   await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
-  expect(page.store.getState()).toMatchObject({ runHash, feed, lanes });
+  expect(page.store.getState()).toMatchObject({ runHash, eventFeed, lanes });
 
   await page.session.open(offer.inputsOf(scenario.inputs, [1, 0]), shown.virtualNow);
   expect((await page.session.query("hashNow")).runHash).toBe(shown.runHash);
@@ -103,7 +103,7 @@ it("changes a value before its preview is ready, and computes that preview next"
     await new Promise<void>((goOn) => waiting.push(goOn));
     return await planInline(...asked);
   };
-  onTestFinished(startWhatIf({ ...page, planMany: (_, work) => work(slowPlan) }, offer));
+  onTestFinished(startWhatIf({ ...page, planLessons: (_, work) => work(slowPlan) }, offer));
   await vi.waitFor(() => expect(waiting).toHaveLength(1));
   page.store.getState().chooseWhatIfValue(0, 2);
   expect(isPreviewPending(page.store.getState())).toBe(true);
@@ -129,7 +129,7 @@ it("resets the value when the user changes the real run", async () => {
 
 it("removes the controls and reports the error if previews cannot be computed", async () => {
   const { page, offer } = await atAnswer("one-write");
-  onTestFinished(startWhatIf({ ...page, planMany: () => Promise.reject(new Error("no thread")) }, offer));
+  onTestFinished(startWhatIf({ ...page, planLessons: () => Promise.reject(new Error("no thread")) }, offer));
   await vi.waitFor(() => expect(page.store.getState().notice?.text).toMatch(/no thread/));
   expect(page.store.getState().whatIf).toBeUndefined();
 });

@@ -54,7 +54,7 @@ it("keeps the headline on the current mode while clients notice an earlier mode'
   for (let at = 28; at < 60; at += 1) {
     await page.session.seek(seconds(at));
     await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(at)), { interval: 5 });
-    expect(selectStory(page.store.getState()).sentence).toMatch(/^Quorum mode lost nothing/);
+    expect(selectStory(page.store.getState()).headline).toMatch(/^Quorum mode lost nothing/);
   }
 });
 
@@ -131,5 +131,5 @@ it("keeps the headline on the modes when two automatic writes conflict", async (
   await vi.waitFor(() => expect(readResults(page).at(-1)).toBe("leaderless: 0 lost, 0 failed"));
   await partitionAndHeal(page, 17, 25);
   expect(page.store.getState().conflict?.since).toBe(seconds(17));
-  expect(selectStory(page.store.getState()).sentence).toMatch(/^Leaderless mode lost nothing, but/);
+  expect(selectStory(page.store.getState()).headline).toMatch(/^Leaderless mode lost nothing, but/);
 });

@@ -51,7 +51,7 @@ describe("key events", () => {
     clientEvent({ kind: "writeUnknown", requestId: 1, operation: { kind: "delete", id: "p-1" } }, millis(at)),
   );
   const known = {
-    feed: [crash, acknowledged(1, 1, millis(6_500)), election, ...timeouts],
+    eventFeed: [crash, acknowledged(1, 1, millis(6_500)), election, ...timeouts],
     lanes: { samples: [], recalls: [], writes: [], leaderships: [], marks: [] },
   };
 

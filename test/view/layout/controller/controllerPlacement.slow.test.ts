@@ -101,7 +101,7 @@ describe("a stage with a controller", () => {
       ["a map of regions", { regions, regionRoundTrips: [{ between: [0, 1], roundTrip: millis(90) }] }],
       ["learners", { nonVoters: [r4, r5].map((replicaId) => ({ replicaId, isRetired: false })), catchUpSource: r1 }],
       ["reserved places", { reservedPlaces: { initialCount: 3, total: 5, announcedReplicas: [r4] } }],
-      ["a distant replica", { distantReplicas: [{ replicaId: r3, extraLatency: millis(80), step: 3 }] }],
+      ["a distant replica", { distantReplicas: [{ replicaId: r3, extraLatency: millis(80), latencyStep: 3 }] }],
       ["many clients", { clients: buildLayoutInput(3, 20).clients }],
     ])("has no overlaps with %s", (_, parts) => {
       const layout = computeFullLayout(size, { ...buildInput(size, 3), ...parts, groups: [[CONTROLLER]] });
@@ -113,7 +113,7 @@ describe("a stage with a controller", () => {
   it("draws a distant replica further from its neighbour", () => {
     const { replicas } = computeFullLayout(LAPTOP, {
       ...buildInput(LAPTOP, 3),
-      distantReplicas: [{ replicaId: r3, extraLatency: millis(80), step: 3 }],
+      distantReplicas: [{ replicaId: r3, extraLatency: millis(80), latencyStep: 3 }],
     });
     const [near = 0, , far = 0] = replicas.map((replica) => distance(replica, assertDefined(replicas[1], "r2")));
     expect(far).toBeGreaterThan(1.2 * near);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { nextBelow, rngStream } from "../../../../src/base/rng.ts";
+import { randomIntBelow, rngStream } from "../../../../src/base/rng.ts";
 import { millis } from "../../../../src/base/units.ts";
 import type { RegionRoundTrip } from "../../../../src/model/protocol/network/roundTrips.ts";
 import { partitionGroupIndex } from "../../../../src/view/layout/faults/partitionGroups.ts";
@@ -193,8 +193,8 @@ function spreadOverRegions(count: number, regionCount: number) {
 
 /** A random cluster, possibly with regions and a partition. */
 function anyCast(rng: ReturnType<typeof rngStream>, count: number): StageInput {
-  const cast = spreadOverRegions(count, Math.min(count, [0, 2, 3][nextBelow(rng, 3)] ?? 0));
-  const mixed: readonly ReplicaId[] = replicaIds(count).filter(() => nextBelow(rng, 2) === 0);
+  const cast = spreadOverRegions(count, Math.min(count, [0, 2, 3][randomIntBelow(rng, 3)] ?? 0));
+  const mixed: readonly ReplicaId[] = replicaIds(count).filter(() => randomIntBelow(rng, 2) === 0);
   const casts = [
     cast,
     withPartition(cast, [mixed]),
@@ -204,13 +204,13 @@ function anyCast(rng: ReturnType<typeof rngStream>, count: number): StageInput {
       cast.regions.map(({ replicas }) => replicas),
     ),
   ];
-  return casts[nextBelow(rng, casts.length)] ?? cast;
+  return casts[randomIntBelow(rng, casts.length)] ?? cast;
 }
 
 it.each([1, 2, 3, 5, 7, 9])("has no overlaps with %i replicas, for random regions and partitions", (count) => {
   const rng = rngStream(count, 1);
   for (let round = 0; round < caseCount(100, 1); round += 1) {
-    const stage = assertDefined(TEST_STAGE_SIZES[nextBelow(rng, TEST_STAGE_SIZES.length)], "a stage");
+    const stage = assertDefined(TEST_STAGE_SIZES[randomIntBelow(rng, TEST_STAGE_SIZES.length)], "a stage");
     const cast = anyCast(rng, count);
     const layout = computeFullLayout(stage, cast);
     const parts = layout.links.filter(

@@ -18,7 +18,7 @@ const joined = (cast: StageInput): StageInput => ({
   nonVoters: [{ replicaId: r12, isRetired: false }],
   catchUpSource: r1,
 });
-const ringOf = ({ replicas }: StageLayout) => replicas.filter(({ ownSizes }) => ownSizes === undefined);
+const ringOf = ({ replicas }: StageLayout) => replicas.filter(({ offRingSizes }) => offRingSizes === undefined);
 const placesOf = (layout: StageLayout) => [
   ringOf(layout).map(({ x, y, card }) => [x, y, card.x, card.y]),
   layout.clients,
@@ -46,7 +46,7 @@ describe("a replica without a vote", () => {
         layout.replicas.find(({ replicaId: id }) => id === r12),
         "the newcomer",
       );
-      const isInside = newcomer.ownSizes === undefined || isInPolygon(convexHull(ringOf(layout)), newcomer);
+      const isInside = newcomer.offRingSizes === undefined || isInPolygon(convexHull(ringOf(layout)), newcomer);
       return [...findLayoutOverlaps(layout), ...(isInside ? ["inside"] : [])].map(
         (fault) => `${size.width}x${size.height}: ${fault}`,
       );

@@ -9,8 +9,8 @@ const step = (layer: number, id: string, score: number, isDead = false) => ({
   id,
   score,
   isDead,
-  from: undefined,
-  checked: [],
+  parentStep: undefined,
+  scoredNodes: [],
 });
 
 const path: SearchPath = {

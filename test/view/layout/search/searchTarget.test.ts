@@ -53,13 +53,13 @@ it("draws a hop inwards as a curve that never leads outwards, the shorter way ro
 });
 
 it("follows the links to the top result, leaving out side trips and changes of layer", () => {
-  const step = (layer: number, id: string, from: number | undefined, checked: string[]) => ({
+  const step = (layer: number, id: string, parentStep: number | undefined, checked: string[]) => ({
     layer,
     id,
-    from,
+    parentStep,
     score: 0,
     isDead: false,
-    checked: checked.map((other) => ({ id: other, score: 0 })),
+    scoredNodes: checked.map((other) => ({ id: other, score: 0 })),
   });
   const steps = [
     step(1, "a", undefined, ["b"]),

@@ -1,6 +1,6 @@
 // Tests the borders and connected pieces of a map's Voronoi regions.
 import { describe, expect, it } from "vitest";
-import { nextBelow, nextFraction, type RngState, rngStream } from "../../../../src/base/rng.ts";
+import { nextFraction, type RngState, randomIntBelow, rngStream } from "../../../../src/base/rng.ts";
 import { distance, interpolatePoint } from "../../../../src/view/layout/geometry.ts";
 import {
   computeVoronoiRegions,
@@ -14,7 +14,7 @@ function randomPoints(rng: RngState, count: number, regions: number): readonly R
   return Array.from({ length: count }, () => ({
     x: 300 * nextFraction(rng),
     y: 300 * nextFraction(rng),
-    region: nextBelow(rng, regions),
+    region: randomIntBelow(rng, regions),
   }));
 }
 
@@ -22,7 +22,7 @@ describe("regions of a map", () => {
   it("have borders equidistant from the two nearest points", () => {
     const rng = rngStream(3, 1);
     for (let round = 0; round < 60; round += 1) {
-      const points = randomPoints(rng, 3 + nextBelow(rng, 40), 4);
+      const points = randomPoints(rng, 3 + randomIntBelow(rng, 40), 4);
       const { borders } = computeVoronoiRegions(points, REACH);
       for (const { a, b, between } of borders) {
         const middle = interpolatePoint(a, b, nextFraction(rng));
@@ -38,7 +38,7 @@ describe("regions of a map", () => {
   it("have a border wherever two regions meet within the shaded area", () => {
     const rng = rngStream(5, 1);
     for (let round = 0; round < 60; round += 1) {
-      const points = randomPoints(rng, 3 + nextBelow(rng, 40), 3);
+      const points = randomPoints(rng, 3 + randomIntBelow(rng, 40), 3);
       const { borders } = computeVoronoiRegions(points, REACH);
       const nearestTo = (x: number, y: number) =>
         points.reduce((best, point) => {

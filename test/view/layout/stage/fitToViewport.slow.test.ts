@@ -16,7 +16,7 @@ import {
   segmentsOf,
 } from "../../../../src/view/layout/geometry.ts";
 import { flattenPath, linkPathLength } from "../../../../src/view/layout/network/linkPaths.ts";
-import { DISTANCE_STEPS } from "../../../../src/view/layout/network/replicaDistances.ts";
+import { LATENCY_STEPS } from "../../../../src/view/layout/network/replicaDistances.ts";
 import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
 import type { StageInput } from "../../../../src/view/layout/stage/stageInput.ts";
 import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";
@@ -71,8 +71,10 @@ it.each(COUNTS)("fits %i replicas without overlap when their cards have an index
 /** `steps` maps a replica id to its distance step. */
 function withDistantReplicas(cast: StageInput, steps: Readonly<Record<number, number>>): StageInput {
   const distantReplicas = cast.ring.flatMap((id) => {
-    const step = steps[id] ?? 0;
-    return step === 0 ? [] : [{ replicaId: id, step, extraLatency: assertDefined(DISTANCE_STEPS[step], "a distance") }];
+    const latencyStep = steps[id] ?? 0;
+    return latencyStep === 0
+      ? []
+      : [{ replicaId: id, latencyStep, extraLatency: assertDefined(LATENCY_STEPS[latencyStep], "a distance") }];
   });
   return { ...cast, distantReplicas };
 }

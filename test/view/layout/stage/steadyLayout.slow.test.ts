@@ -18,7 +18,7 @@ const CLUSTERS: Readonly<Record<string, (count: number, size: StageSize) => Part
   "a plain ring": () => ({}),
   "a controller": (count, size) => ({ controller: placeController(size, count), inSync: replicaIds(count) }),
   "a learner": () => ({ nonVoters: [{ replicaId: replicaId(12), isRetired: false }], catchUpSource: r1 }),
-  "a distant replica": () => ({ distantReplicas: [{ replicaId: r1, extraLatency: millis(40), step: 2 }] }),
+  "a distant replica": () => ({ distantReplicas: [{ replicaId: r1, extraLatency: millis(40), latencyStep: 2 }] }),
   "reserved places": (count) => ({ reservedPlaces: { initialCount: count, total: count + 1, announcedReplicas: [] } }),
   "two regions": (count) => ({
     regions: [

@@ -22,7 +22,7 @@ describe("write buckets", () => {
     const quick = Array.from({ length: 99 }, (_, at) => aWrite(1_000 + at, 20));
     const writes = inOrder([...quick, aWrite(1_500, 900), aWrite(1_600, 2_000, "unknown")]);
     const bucket = bucketAt(writes, seconds(1.7), seconds(1));
-    expect(bucket).toMatchObject({ from: seconds(1), p50: millis(20), p99: millis(20), writes: 101 });
+    expect(bucket).toMatchObject({ from: seconds(1), p50: millis(20), p99: millis(20), writeCount: 101 });
     expect(bucket?.availability).toBeCloseTo(100 / 101);
     expect(bucketAt(writes, seconds(2.5), seconds(1))).toBeUndefined();
   });
@@ -42,7 +42,7 @@ describe("write buckets", () => {
       fc.property(some, fc.nat(20_000), (pairs, start) => {
         const writes = inOrder(pairs.map(([askedAt, latency]) => aWrite(askedAt, latency)));
         const all = bucketsBetween(writes, 0, seconds(30), seconds(1));
-        expect(all.reduce((sum, bucket) => sum + bucket.writes, 0)).toBe(writes.length);
+        expect(all.reduce((sum, bucket) => sum + bucket.writeCount, 0)).toBe(writes.length);
         const part = bucketsBetween(writes, millis(start), micros(millis(start) + seconds(4)), seconds(1));
         for (const bucket of part) expect(all).toContainEqual(bucket);
       }),

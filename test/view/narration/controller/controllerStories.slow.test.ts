@@ -59,7 +59,7 @@ describe("stories with a controller", () => {
       const { give, press, watch, story } = start(options, cluster);
       give(fault, ZERO);
       expect(watch()).toEqual([]);
-      if (story().step !== undefined) press(story().step, ZERO);
+      if (story().button !== undefined) press(story().button, ZERO);
       expect(watch()).toEqual([]);
     },
   );
@@ -75,8 +75,8 @@ describe("stories with a controller", () => {
       const cluster = pick(...CLUSTERS);
       const { run, give, press, watch, story } = start(options, cluster, seed);
       for (let round = 0; round < 4; round += 1) {
-        const { step } = story();
-        if (round > 1 && step?.action.kind === "give") press(step, ZERO);
+        const { button } = story();
+        if (round > 1 && button?.action.kind === "sendCommands") press(button, ZERO);
         else give(pick(...FAULTS), ZERO);
         expect(watch(), JSON.stringify([cluster, options, run.state.commands])).toEqual([]);
       }
@@ -102,8 +102,8 @@ describe("stories with a controller", () => {
       const cluster = { ...pick(...CLUSTERS), replicaCount: pick(2, 3) };
       const { run, give, press, watch, story } = start(options, cluster, seed);
       for (let round = 0; round < 4; round += 1) {
-        const { step } = story();
-        if (round > 1 && step?.action.kind === "give") press(step, ZERO);
+        const { button } = story();
+        if (round > 1 && button?.action.kind === "sendCommands") press(button, ZERO);
         else give(pick(...MEMBER_FAULTS), ZERO);
         expect(watch(), JSON.stringify([cluster, options, run.state.commands])).toEqual([]);
       }
@@ -124,7 +124,7 @@ describe("stories with a controller", () => {
     const { give, press, watch, story } = start(options, { replicaCount });
     give(fault, ZERO);
     expect(watch()).toEqual([]);
-    if (story().step !== undefined) press(story().step, ZERO);
+    if (story().button !== undefined) press(story().button, ZERO);
     expect(watch()).toEqual([]);
   });
 });

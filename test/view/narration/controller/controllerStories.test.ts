@@ -17,7 +17,7 @@ describe("stories with a controller", () => {
   it("explain a lost majority, and offer the machine that restores it", () => {
     const { give, press } = start({ ...LIKE_PATRONI, members: "shared" }, { mode: "asynchronous" });
     const stories = [give(kill(r2))];
-    for (let step = 0; step < 2; step += 1) stories.push(press(stories.at(-1)?.step, millis(200)));
+    for (let step = 0; step < 2; step += 1) stories.push(press(stories.at(-1)?.button, millis(200)));
     expect(stories.map(formatStory)).toMatchInlineSnapshot(`
       [
         "The controller has lost its majority. Writes continue. | 1 of 2 controller members is not a majority. r1 cannot renew its lease (its permission to lead). | What happens when the lease runs out? | Skip ahead 17 s",
@@ -31,7 +31,7 @@ describe("stories with a controller", () => {
     const options: Options = { ...LIKE_OPENSEARCH, members: "shared", promotionTime: seconds(2), client: "sticky" };
     const { give, press } = start(options, { replicaCount: 3 });
     const stories = [give({ kind: "crash", replicaId: r1 })];
-    for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.step));
+    for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.button));
     expect(stories.map(formatStory)).toMatchInlineSnapshot(`
       [
         "Writes have stopped: the leader r1 is down. | The controller can appoint nobody until its members have elected one of them to lead it. | What happens after the election? | Skip ahead 32 s",
@@ -45,7 +45,7 @@ describe("stories with a controller", () => {
   it("follow a leader that drops its follower, up to the loss and its remedy", () => {
     const { give, press } = start({ dropFollowerAfter: millis(500) });
     const alone = give(separate(r1, clientId(1)), seconds(5));
-    expect([alone, press(alone.step)].map(formatStory)).toMatchInlineSnapshot(`
+    expect([alone, press(alone.button)].map(formatStory)).toMatchInlineSnapshot(`
       [
         "r1 was replaced, but can still acknowledge writes. | r1 has stopped waiting for r2. That puts its writes at risk, because r2 now leads. | What becomes of those writes? | Heal the network",
         "15 acknowledged writes were lost. | r1 had stopped waiting for r2. Raise “Minimum in sync” (Qdrant: write_consistency_factor) and add a replica. | Show me | How could that happen? | Explain the loss | Without another replica, one failure would stop all writes.",
@@ -59,13 +59,13 @@ describe("stories with a controller", () => {
     expect(formatStory(waiting)).toMatchInlineSnapshot(
       `"Writes are waiting for r2. | r2 is paused, but still in the in-sync set. The controller gives up on r2 after 33 s of silence. | Can r1 continue alone? | Skip ahead 20 s"`,
     );
-    expect(formatStory(press(waiting.step))).toMatchInlineSnapshot(
+    expect(formatStory(press(waiting.button))).toMatchInlineSnapshot(
       `"r2 is paused. Writes continue. | Only r1 is in the in-sync set. A write is acknowledged with a single copy. | What will r2 know when it resumes? | Resume r2"`,
     );
   });
 
   it("do not blame a follower for writes that never reach the leader", () => {
-    expect(start(LIKE_OPENSEARCH).give({ kind: "isolate", replicaId: r1 }).sentence).toBe(
+    expect(start(LIKE_OPENSEARCH).give({ kind: "isolate", replicaId: r1 }).headline).toBe(
       "No client can reach the leader r1.",
     );
   });
@@ -73,7 +73,7 @@ describe("stories with a controller", () => {
   it("follow an isolated leader through its lease, the failover and the loss", () => {
     const { give, press } = start(LIKE_PATRONI, { mode: "asynchronous" });
     const stories = [give(separate(r1, clientId(1)))];
-    for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.step));
+    for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.button));
     expect(stories.map(formatStory)).toMatchInlineSnapshot(`
       [
         "Only c1 can write, and its writes are at risk. | r1 is cut off from the controller. r1 cannot renew its lease (its permission to lead). | What happens when the lease runs out? | Skip ahead 17 s",
@@ -85,7 +85,7 @@ describe("stories with a controller", () => {
   });
 
   it.each([
-    ["step", /^r1 is back and is the leader again/],
+    ["button", /^r1 is back and is the leader again/],
     ["secondaryButton", /is missing \d+ acknowledged writes.*promoted from outside the in-sync set/],
   ] as const)("offer two ways out when only a stale replica is left: %s", (button, outcome) => {
     const { give, press } = start({});
@@ -109,17 +109,17 @@ describe("stories with a controller", () => {
   ])("pick the repair that restores writes when minInSync is %i", (minInSync, label) => {
     const { give, press } = start({ minInSync });
     give({ kind: "crashController" });
-    const { step } = give(kill(r2));
-    expect(step?.label).toBe(label);
-    expect(press(step).sentence).toContain("Writes continue.");
+    const { button } = give(kill(r2));
+    expect(button?.label).toBe(label);
+    expect(press(button).headline).toContain("Writes continue.");
   });
 });
 
 it("predicts that a linearizable read waits for the in-sync set, and only for that set", () => {
   const { run, give, press } = start(LIKE_OPENSEARCH, { readPolicy: "linearizable" });
-  const { step } = give({ kind: "pause", replicaId: r2 });
+  const { button } = give({ kind: "pause", replicaId: r2 });
   expect(predictRead(captureRunFrame(run), clientId(1)).replicaId).toBeUndefined();
-  press(step);
+  press(button);
   expect(predictRead(captureRunFrame(run), clientId(1)).replicaId).toBe(r1);
 });
 

@@ -36,7 +36,7 @@ export const separate = (...group: Address[]): Command => ({ kind: "partition", 
 
 /** Ignores the button, whose label counts down. */
 const saysSame = (a: Story, b: Story | undefined): boolean =>
-  a.sentence === b?.sentence && a.reason === b.reason && a.question === b.question && a.note === b.note;
+  a.headline === b?.headline && a.reason === b.reason && a.question === b.question && a.note === b.note;
 
 export function start(options: Options, cluster: Partial<ClusterConfig> = {}, seed = 1) {
   const controller = { ...DEFAULT_CONTROLLER, ...options };
@@ -64,7 +64,7 @@ export function start(options: Options, cluster: Partial<ClusterConfig> = {}, se
     const { action } = assertDefined(button, "a button");
     if (action.kind === "skip")
       return narrated.storyAfter(timeBetween(run.at, findSkipTarget(run.state.config, action.countdown)));
-    if (action.kind === "give")
+    if (action.kind === "sendCommands")
       for (const command of action.commands) if (command.kind !== "nextMessage") narrated.give(command);
     return narrated.storyAfter(span);
   };

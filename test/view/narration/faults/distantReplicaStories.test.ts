@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow } from "../../../../src/base/rng.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
@@ -30,7 +30,7 @@ const [r1, r3] = [replicaId(1), replicaId(3)];
 
 function setting(rng: RngState, ids: readonly ReplicaId[]): Command {
   if (nextChance(rng, 0.8)) return randomDistanceCommand(rng, ids);
-  return { kind: "setQuorum", writeQuorum: 1 + nextBelow(rng, ids.length), readQuorum: 2 };
+  return { kind: "setQuorum", writeQuorum: 1 + randomIntBelow(rng, ids.length), readQuorum: 2 };
 }
 
 function readingOf(
@@ -106,12 +106,12 @@ it.each([
   ["quorum", r1, "r1 is far away, and every write goes through it.", [200, 40, 120, 40]],
   ["asynchronous", r1, "r1 is far away, and every write goes through it.", [100, 20, 20, 20]],
   ["leaderless", r3, "r3 is far away. Writes don't wait for it.", [40, 40, 120, 40]],
-] as const)("%s, with r%i 40 ms further away: %s", (mode, id, sentence, [near, nearWas, own, ownWas]) => {
+] as const)("%s, with r%i 40 ms further away: %s", (mode, id, headline, [near, nearWas, own, ownWas]) => {
   const { after } = createStoryRun(mode);
-  expect(after(0.001, away(id))).toMatchObject({ sentence, reason: "Messages take longer over that distance." });
+  expect(after(0.001, away(id))).toMatchObject({ headline, reason: "Messages take longer over that distance." });
   const story = after(3);
   expect(story).toMatchObject({
-    sentence,
+    headline,
     reason:
       `For a nearby client, a write takes ${near} ms (was ${nearWas} ms). For r${id}'s client, it takes ${own} ms (was ${ownWas} ms).`.replaceAll(
         " ms",
@@ -127,14 +127,14 @@ it("explains an election stalled by distance, and its button resolves it", () =>
   const story = after(3, away(replicaId(2), 80), away(r3, 80), { kind: "crash", replicaId: r1 });
   expect(story.reason).toBe("Votes travel so far that a candidate may time out before they arrive.");
   expect(findFalseSentences([...DISTANCE_CLAIMS, ...LEADER_BASED_CLAIMS], new ClusterOracle(run), story)).toEqual([]);
-  const { action } = assertDefined(story.step, "a button");
-  after(2, ...(action.kind === "give" ? action.commands.filter((one) => one.kind !== "nextMessage") : []));
+  const { action } = assertDefined(story.button, "a button");
+  after(2, ...(action.kind === "sendCommands" ? action.commands.filter((one) => one.kind !== "nextMessage") : []));
   expect(new ClusterOracle(run).leaders).toHaveLength(1);
 });
 
 it("the checker rejects a made-up latency and a false claim about waiting", () => {
   const { after, run } = createStoryRun("quorum");
   after(1, away(r3));
-  const story = { sentence: "r3 is far away, and every write waits for it.", reason: "A write takes 7 ms." };
+  const story = { headline: "r3 is far away, and every write waits for it.", reason: "A write takes 7 ms." };
   expect(findFalseSentences(DISTANCE_CLAIMS, new ClusterOracle(run), story)).toHaveLength(2);
 });

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientIds, type ReplicaId } from "../../../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow } from "../../../../src/base/rng.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
 import type { ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
@@ -12,10 +12,10 @@ import { LEADERLESS_CLAIMS } from "../../../support/leaderlessClaims.ts";
 import { checkNarration, type NarrationScenario } from "../../../support/narrationChecker.ts";
 
 function improvise(rng: RngState, ids: readonly ReplicaId[]): readonly Command[] {
-  const pick = <T>(choices: readonly T[]) => assertDefined(choices[nextBelow(rng, choices.length)], "a choice");
+  const pick = <T>(choices: readonly T[]) => assertDefined(choices[randomIntBelow(rng, choices.length)], "a choice");
   const everyone = [...ids, ...clientIds(3)];
   const sideCount = pick([2, 2, 3]);
-  const sides = everyone.map(() => nextBelow(rng, sideCount));
+  const sides = everyone.map(() => randomIntBelow(rng, sideCount));
   const groups = [0, 1, 2]
     .map((side) => everyone.filter((_, at) => sides[at] === side))
     .filter(({ length }) => length > 0);

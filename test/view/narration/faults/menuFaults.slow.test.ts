@@ -55,7 +55,7 @@ describe.each(MODES)("in %s mode", (mode) => {
   it.each(Object.entries(MENUS))("every fault in the menu of %s changes the headline", async (_, buildMenu) => {
     const config = buildMenuConfig({ mode });
     const healthy = new MenuRun(config);
-    const usual = toSentenceTemplate(healthy.storyAfter(ZERO).sentence);
+    const usual = toSentenceTemplate(healthy.storyAfter(ZERO).headline);
     const faults = listFaults(buildMenu(healthy));
     expect(faults.length).toBeGreaterThan(5);
     for (const { name, perform } of faults) {
@@ -65,7 +65,7 @@ describe.each(MODES)("in %s mode", (mode) => {
       if (page.rejections.some(({ field }) => field === "flight")) continue;
       for (const span of [millis(300), seconds(1.5)]) {
         const story = page.storyAfter(span);
-        expect.soft(toSentenceTemplate(story.sentence), name).not.toBe(usual);
+        expect.soft(toSentenceTemplate(story.headline), name).not.toBe(usual);
         expect.soft([...findStyleProblems(story), ...page.findFalseClaims(FAULT_CLAIMS, story)], name).toEqual([]);
       }
     }
@@ -74,12 +74,12 @@ describe.each(MODES)("in %s mode", (mode) => {
 
 it("says that writes wait once too few healthy disks are left for a quorum", () => {
   const page = new MenuRun(buildMenuConfig({ mode: "quorum" }));
-  const waits = { sentence: "Writes must wait for one of the slow disks." };
+  const waits = { headline: "Writes must wait for one of the slow disks." };
   const results = [r3, r4, replicaId(5)].map((id) => {
     page.run.command({ kind: "disk", replicaId: id, syncTime: millis(20), lies: false });
     const story = page.storyAfter(seconds(1));
     const isTrue = page.findFalseClaims(FAULT_CLAIMS, { ...story, ...waits }).length === 0;
-    return { isSaid: story.reason?.includes(waits.sentence), isTrue };
+    return { isSaid: story.reason?.includes(waits.headline), isTrue };
   });
   expect(results).toEqual([false, false, true].map((holds) => ({ isSaid: holds, isTrue: holds })));
 });

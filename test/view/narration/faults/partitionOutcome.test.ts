@@ -34,10 +34,10 @@ const HEAL: Command = { kind: "heal" };
 it.each(["asynchronous", "quorum", "synchronous"] as const)("explains the jump of the term in %s mode", (mode) => {
   const { give, state } = start({ mode });
   give(FOLLOWERS_IN_MINORITY);
-  const { sentence, reason } = give(HEAL);
+  const { headline, reason } = give(HEAL);
   const term = state().replicas[0]?.term;
   expect(term).toBeGreaterThan(10);
-  expect(sentence).toBe("The partition has healed. Nothing was lost.");
+  expect(headline).toBe("The partition has healed. Nothing was lost.");
   expect(reason).toBe(
     `The term jumped from 1 to ${term}: each election that r4 and r5 failed to win raised it by one.`,
   );
@@ -51,7 +51,7 @@ it("mentions no jump when pre-vote has prevented it", () => {
 
 it("does not call a leader isolated while it replicates to a follower", () => {
   const { give } = start({ mode: "asynchronous" });
-  expect(give(LEADER_IN_MINORITY).sentence).toBe("r1 lacks a majority but still acknowledges writes.");
+  expect(give(LEADER_IN_MINORITY).headline).toBe("r1 lacks a majority but still acknowledges writes.");
 });
 
 it.each([undefined, { ...DEFAULT_SHARDS, count: 5, machines: 5 }])(
@@ -60,10 +60,10 @@ it.each([undefined, { ...DEFAULT_SHARDS, count: 5, machines: 5 }])(
     const { give, state } = start({ mode: "asynchronous" }, shards);
     give(LEADER_IN_MINORITY);
     give(QUORUM);
-    const { sentence, reason } = give(HEAL);
+    const { headline, reason } = give(HEAL);
     const { lost } = selectLossFigures(state());
     expect(lost).toBeGreaterThan(1);
-    expect(sentence).toMatch(/^Quorum mode lost nothing, but \d+ writes failed\.$/);
+    expect(headline).toMatch(/^Quorum mode lost nothing, but \d+ writes failed\.$/);
     expect(reason).toContain(`Asynchronous mode lost ${lost} writes`);
   },
 );

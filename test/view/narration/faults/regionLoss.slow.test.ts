@@ -42,25 +42,25 @@ describe.each(["asynchronous", "quorum", "synchronous", "leaderless"] as const)(
     const { page, choose, offered, acknowledgesWrites } = start({ mode });
     const stops = /no majority|too few/.test(describeRegion(region, page.store.getState()) ?? "");
     const story = await choose("Kill", region);
-    expect(story.sentence).toContain(`${region} is down`);
-    expect(story.sentence.startsWith("Writes have stopped")).toBe(stops);
-    expect(story.step?.label).toBe(`Restore ${region}`);
+    expect(story.headline).toContain(`${region} is down`);
+    expect(story.headline.startsWith("Writes have stopped")).toBe(stops);
+    expect(story.button?.label).toBe(`Restore ${region}`);
     expect(findStyleProblems(story)).toEqual([]);
     expect(acknowledgesWrites()).toBe(!stops);
     expect(offered(region)).toEqual(["Isolate", "Restore"]);
-    expect((await choose("Restore", region)).sentence).not.toContain("down");
+    expect((await choose("Restore", region)).headline).not.toContain("down");
     expect(acknowledgesWrites()).toBe(true);
   });
 });
 
 it("names a lost region in a cluster with a controller", async () => {
   const { choose } = start({ controller: DEFAULT_CONTROLLER });
-  expect((await choose("Kill", "Ireland")).sentence).toBe("Ireland is down. Writes continue.");
+  expect((await choose("Kill", "Ireland")).headline).toBe("Ireland is down. Writes continue.");
 });
 
 it("reconnects two regions from either side", async () => {
   const { page, choose } = start({});
-  expect((await choose("Isolate", "Virginia")).sentence).toBe("Ireland is isolated from Virginia. Writes continue.");
+  expect((await choose("Isolate", "Virginia")).headline).toBe("Ireland is isolated from Virginia. Writes continue.");
   await choose("Restore", "Ireland");
   expect(page.store.getState().disconnectedLinks).toEqual([]);
 });
@@ -70,7 +70,7 @@ it("isolates and restores one of three regions without changing the others", asy
   await choose("Isolate", "Ireland");
   await choose("Isolate", "Singapore");
   expect(acknowledgesWrites()).toBe(false);
-  expect((await choose("Restore", "Ireland")).sentence).toContain("Singapore is isolated");
+  expect((await choose("Restore", "Ireland")).headline).toContain("Singapore is isolated");
   expect(offered("Ireland")).toEqual(["Kill", "Isolate"]);
   expect(offered("Singapore")).toEqual(["Kill", "Restore"]);
 });

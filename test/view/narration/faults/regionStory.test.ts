@@ -28,25 +28,25 @@ function told(config: RunConfig, leader = r1) {
 describe("the story of a cluster in regions", () => {
   it("names the region that writes wait for, and offers to isolate it", () => {
     expect(told(three)).toMatchObject({
-      sentence: "Every write waits 70.5 ms for Ireland.",
+      headline: "Every write waits 70.5 ms for Ireland.",
       reason: "r1 needs a replica outside its own region to reach a quorum.",
       question: "What if that region is isolated?",
-      step: { action: { commands: [{ kind: "partition", groups: [[r2]] }] } },
+      button: { action: { commands: [{ kind: "partition", groups: [[r2]] }] } },
     });
-    expect(told(three, r3).sentence).toBe("Every write waits 187 ms for Ireland.");
-    expect(told(withW(three, 3)).sentence).toMatch(/for Singapore\.$/);
+    expect(told(three, r3).headline).toBe("Every write waits 187 ms for Ireland.");
+    expect(told(withW(three, 3)).headline).toMatch(/for Singapore\.$/);
   });
 
   it("says when the quorum is within one region", () => {
     expect(told(two)).toMatchObject({
-      sentence: "r1 is the leader in Virginia. Its quorum is nearby.",
+      headline: "r1 is the leader in Virginia. Its quorum is nearby.",
       question: "What if that region is isolated?",
-      step: { action: { commands: [{ groups: [[r1, r2]] }] } },
+      button: { action: { commands: [{ groups: [[r1, r2]] }] } },
     });
   });
 
   it("uses the ordinary story without regions or with W = 1", () => {
-    expect(told(defaultRun(1)).sentence).toBe("Three replicas hold the same vectors.");
-    expect(told(withW(three, 1)).sentence).toBe("r1 now acknowledges writes immediately.");
+    expect(told(defaultRun(1)).headline).toBe("Three replicas hold the same vectors.");
+    expect(told(withW(three, 1)).headline).toBe("r1 now acknowledges writes immediately.");
   });
 });

@@ -52,9 +52,9 @@ function pickFault(pick: Pick, replicas: number): UserCommand {
 async function startOracle(walk: ItemWalk) {
   const oracle = createItemOracle((await walk.session.inputs()).inputs, PRODUCT, walk.item.shard);
   const catchUp = async () => {
-    const { inputs, at, events } = await walk.session.query("progress");
+    const { inputs, at, eventCount } = await walk.session.query("progress");
     const hash = walk.store.getState().runHash;
-    expect(oracle.moveTo(inputs, { at, events, hash })).toBe(hash);
+    expect(oracle.moveTo(inputs, { at, eventCount, hash })).toBe(hash);
   };
   return { ...oracle, catchUp };
 }
@@ -72,7 +72,7 @@ describe.each(Object.entries(CLUSTERS))("a followed product with %s", (name, sce
     const check = async () => {
       await oracle.catchUp();
       const { item, story, caption } = walk;
-      const isLong = story !== undefined && (story.sentence.length > 60 || story.reason.length > 110);
+      const isLong = story !== undefined && (story.headline.length > 60 || story.reason.length > 110);
       const found = [
         ...oracle.listWrongLabels(item),
         ...(story ? oracle.listFalseClaims(caption) : []),

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, majorityOf, replicaId } from "../../../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow } from "../../../../src/base/rng.ts";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
@@ -20,7 +20,7 @@ import {
 /** Randomly changes W, R or the repair settings. */
 function setting(rng: RngState, replicaCount: number): Command {
   if (nextChance(rng, 0.5)) {
-    const drawn = () => 1 + nextBelow(rng, replicaCount);
+    const drawn = () => 1 + randomIntBelow(rng, replicaCount);
     return { kind: "setQuorum", writeQuorum: drawn(), readQuorum: drawn() };
   }
   const settings = {
@@ -37,16 +37,16 @@ const RULES: readonly ConflictRule[] = ["lastWrite", "siblings", "newestModel", 
 
 /** Randomly changes quorums, clock skew, the conflict rule or the quorum scope. */
 function regionalSetting(rng: RngState): Command {
-  const drawn = () => 1 + nextBelow(rng, 2);
+  const drawn = () => 1 + randomIntBelow(rng, 2);
   if (nextChance(rng, 0.3)) return { kind: "setQuorum", writeQuorum: drawn(), readQuorum: drawn() };
   if (nextChance(rng, 0.5)) {
     const offset = nextChance(rng, 0.5) ? seconds(1) : ZERO;
-    return { kind: "clock", replicaId: replicaId(1 + nextBelow(rng, 5)), offset, drift: 0 };
+    return { kind: "clock", replicaId: replicaId(1 + randomIntBelow(rng, 5)), offset, drift: 0 };
   }
   const settings = {
     ...DEFAULT_LEADERLESS,
     askBeforeWriting: nextChance(rng, 0.5),
-    conflictRule: nextChance(rng, 0.6) ? "lastWrite" : assertDefined(RULES[nextBelow(rng, 4)], "a rule"),
+    conflictRule: nextChance(rng, 0.6) ? "lastWrite" : assertDefined(RULES[randomIntBelow(rng, 4)], "a rule"),
     quorumOf: nextChance(rng, 0.6) ? "region" : "all",
   } as const;
   return { kind: "setLeaderless", settings };

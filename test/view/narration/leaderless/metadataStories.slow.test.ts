@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { configOfSetup } from "../../../../src/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../src/drill/drillTypes.ts";
@@ -13,7 +13,7 @@ import { describeMergedAnswerQuality } from "../../../../src/view/narration/shar
 import { describeReceiptOutcome } from "../../../../src/view/narration/writes/writeReceiptText.ts";
 import { getEventContext } from "../../../../src/view/store/clusterKind.ts";
 import { getQuorumWarnings } from "../../../../src/view/store/clusterSelectors.ts";
-import { fitController } from "../../../../src/view/store/controller/fitController.ts";
+import { adaptController } from "../../../../src/view/store/controller/fitController.ts";
 import { describePartitionSide, findWritableShards } from "../../../../src/view/ui/shell/partition/partitionOutlook.ts";
 import { buildLegendContent } from "../../../../src/view/ui/views/cluster/stage/legendContent.ts";
 import {
@@ -49,7 +49,7 @@ function tell(narrated: NarratedRun, wait: number, ...commands: readonly Command
   for (const command of commands) narrated.give(command);
   const story = narrated.storyAfter(seconds(wait));
   expect.soft(findStyleProblems(story)).toEqual([]);
-  return [story.sentence, story.reason, story.note, story.step?.label].join(" ");
+  return [story.headline, story.reason, story.note, story.button?.label].join(" ");
 }
 
 describe.each([
@@ -102,7 +102,7 @@ describe.each([
     expect(tell(narrated, 5, act("restart", 1))).not.toMatch(/refused/);
     expect(tell(narrated, 15, act("crash", 2), act("crash", 3))).not.toMatch(/refused|stopped/);
     for (const { quorumHealth } of narrated.store.getState().sharded?.shards ?? [])
-      expect(quorumHealth).toEqual({ voters: 3, connectedVoters: 1, requiredVoters: 1 });
+      expect(quorumHealth).toEqual({ voterCount: 3, connectedVoters: 1, requiredVoters: 1 });
   });
 
   const settings = [
@@ -119,9 +119,9 @@ describe.each([
     "claims an outage only while no write succeeds, under random faults with W = %i and %s voters",
     (writeQuorum, voters) => {
       const narrated = start({ writeQuorum, metadata: { voters } }, shards && { ...shards, machines: 5 });
-      const rng = rngStream(writeQuorum, Stream.faults);
+      const rng = rngStream(writeQuorum, StreamKind.faults);
       for (let step = 0; step < 40; step += 1) {
-        const id = 1 + nextBelow(rng, shards ? 5 : 3);
+        const id = 1 + randomIntBelow(rng, shards ? 5 : 3);
         const commands: readonly Command[] = [
           ...(["crash", "restart", "restart", "pause", "resume", "resume"] as const).map((kind) => act(kind, id)),
           { kind: "partition", groups: [[replicaId(id), clientId(1)]] },
@@ -131,8 +131,8 @@ describe.each([
         ];
         const told = tell(
           narrated,
-          0.7 + nextBelow(rng, 8),
-          assertDefined(commands[nextBelow(rng, commands.length)], "a command"),
+          0.7 + randomIntBelow(rng, 8),
+          assertDefined(commands[randomIntBelow(rng, commands.length)], "a command"),
         );
         expect(told).not.toMatch(/controller|undefined|leave out {2}|There is no leader|replicas are holding/);
         if (!/^(Writes are refused|Writes have stopped|No shard can)/.test(told)) continue;
@@ -191,7 +191,7 @@ it("warns that W + R > N is not enough if quorums shrink", () => {
 it("forgets a first leader that a smaller cluster lacks", () => {
   const config = configOfSetup({ cluster: { preset: "weaviate", metadata: { firstMember: "r3" } } });
   expect(
-    fitController({ ...config, cluster: { ...config.cluster, replicaCount: 2 } }).cluster.metadata,
+    adaptController({ ...config, cluster: { ...config.cluster, replicaCount: 2 } }).cluster.metadata,
   ).not.toHaveProperty("firstMember");
 });
 

@@ -11,8 +11,8 @@ function tellCrash(layout: ClusterSetup["shards"], leaderless: object = {}): rea
   const { shards, ...config } = configOfSetup({ cluster, shards: layout, workload: { writesPerSecond: 6 } });
   const narrated = new NarratedRun(config, shards);
   const tell = (wait: number): string => {
-    const { sentence, reason } = narrated.storyAfter(seconds(wait));
-    return `${sentence} ${reason}`;
+    const { headline, reason } = narrated.storyAfter(seconds(wait));
+    return `${headline} ${reason}`;
   };
   tell(1);
   narrated.give({ kind: "crash", replicaId: replicaId(1) });
@@ -39,7 +39,7 @@ it("promises no hints to a replica that has lost its disk", () => {
   narrated.storyAfter(seconds(2));
   narrated.give({ kind: "wipe", replicaId: replicaId(2) });
   const story = {
-    sentence: "r2 is missing some writes.",
+    headline: "r2 is missing some writes.",
     reason: "No hint is waiting. A stale product is repaired when a client reads it (read repair).",
   };
   expect(narrated.storyAfter(seconds(5))).toMatchObject(story);

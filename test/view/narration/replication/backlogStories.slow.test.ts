@@ -69,13 +69,13 @@ describe.each(["asynchronous", "quorum", "leaderless"] as const)("in %s mode", (
       const page = new MenuRun(config, undefined, datasetByName("colours"));
       const id = replicaId(round === 2 ? 2 : replicaCount);
       await page.choose(id, "Slow down");
-      expect(page.storyAfter(seconds(5)).sentence).toContain(`r${id} is falling behind.`);
+      expect(page.storyAfter(seconds(5)).headline).toContain(`r${id} is falling behind.`);
       expect(page.replica(id).lag).toBeGreaterThan(seconds(1.5));
       expect(page.replica(id).queueDepth).toBeGreaterThanOrEqual(Math.min(10, 1.5 * writesPerSecond));
-      expect(page.storyAfter(seconds(talk)).sentence).toContain(`r${id} is falling behind.`);
+      expect(page.storyAfter(seconds(talk)).headline).toContain(`r${id} is falling behind.`);
       await page.choose(id, "Restore normal speed");
-      expect(page.storyAfter(millis(1)).sentence).toMatch(/at normal speed and (catching|has caught) up/);
-      expect(page.storyAfter(seconds(8)).sentence).toBe(`r${id} is at normal speed and has caught up.`);
+      expect(page.storyAfter(millis(1)).headline).toMatch(/at normal speed and (catching|has caught) up/);
+      expect(page.storyAfter(seconds(8)).headline).toBe(`r${id} is at normal speed and has caught up.`);
       expect(countElections(page)).toBe(0);
     },
   );
@@ -83,16 +83,16 @@ describe.each(["asynchronous", "quorum", "leaderless"] as const)("in %s mode", (
   it.each([r3, r4])("a search on r%i is stale until its speed is restored", async (id) => {
     const page = await slowDown(id);
     const stale = /^Slow r\d lacks \d+ writes/;
-    await performStoryAction(page.services, assertDefined(page.storyAfter(seconds(5)).step, "a button").action);
-    expect((await readSearchStory(page)).sentence).toMatch(stale);
+    await performStoryAction(page.services, assertDefined(page.storyAfter(seconds(5)).button, "a button").action);
+    expect((await readSearchStory(page)).headline).toMatch(stale);
     page.storyAfter(seconds(15));
     await page.choose(id, "Search here");
-    const { sentence, reason, step } = await readSearchStory(page);
-    expect(sentence).toMatch(stale);
+    const { headline, reason, button } = await readSearchStory(page);
+    expect(headline).toMatch(stale);
     expect(reason.includes("merges the results of three replicas")).toBe(mode === "leaderless");
-    await performStoryAction(page.services, assertDefined(step, "a button").action);
+    await performStoryAction(page.services, assertDefined(button, "a button").action);
     page.storyAfter(seconds(3));
-    expect((await readSearchStory(page)).sentence).toBe(`r${id} is at normal speed and has caught up.`);
+    expect((await readSearchStory(page)).headline).toBe(`r${id} is at normal speed and has caught up.`);
   });
 
   it("no customer is said to see the results of a replica that no client reaches", async () => {
@@ -126,17 +126,17 @@ it("keeps a query that the user typed", async () => {
 it.each([3, 5, 9])("a slowed leader of %i replicas stays in office", async (replicaCount) => {
   const page = new MenuRun(buildMenuConfig({ replicaCount }));
   await page.choose(r1, "Slow down");
-  expect(page.storyAfter(seconds(15)).sentence).toBe("r1 is slow, and so are writes.");
+  expect(page.storyAfter(seconds(15)).headline).toBe("r1 is slow, and so are writes.");
   expect(countElections(page)).toBe(0);
 });
 
 it("synchronous writes wait for a slowed follower, and then time out", async () => {
   const page = new MenuRun(buildMenuConfig({ mode: "synchronous" }));
   await page.choose(r3, "Slow down");
-  expect(page.storyAfter(seconds(2)).sentence).toBe("r3 is slow, and so are writes.");
-  expect(page.storyAfter(seconds(15)).sentence).toBe("Writes are failing.");
+  expect(page.storyAfter(seconds(2)).headline).toBe("r3 is slow, and so are writes.");
+  expect(page.storyAfter(seconds(15)).headline).toBe("Writes are failing.");
   await page.choose(r3, "Restore normal speed");
-  expect(page.storyAfter(seconds(3)).sentence).toBe("r3 is at normal speed and has caught up.");
+  expect(page.storyAfter(seconds(3)).headline).toBe("r3 is at normal speed and has caught up.");
   expect(countElections(page)).toBe(0);
 });
 

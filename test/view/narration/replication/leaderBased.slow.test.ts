@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, majorityOf, nameOf, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow } from "../../../../src/base/rng.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { Command, RandomFaultPlan } from "../../../../src/model/protocol/commands.ts";
@@ -36,7 +36,7 @@ const RULES: readonly (keyof Rules)[] = [
 
 const setMode = (rng: RngState): Command => ({
   kind: "setMode",
-  mode: assertDefined(MODES[nextBelow(rng, 3)], "a mode"),
+  mode: assertDefined(MODES[randomIntBelow(rng, 3)], "a mode"),
 });
 
 function readingOf(
@@ -54,27 +54,33 @@ function readingOf(
 
 /** Changes the write quorum, through either the mode or W. */
 function randomQuorumSetting(rng: RngState): Command {
-  return nextChance(rng, 0.5) ? setMode(rng) : { kind: "setQuorum", writeQuorum: 1 + nextBelow(rng, 5), readQuorum: 2 };
+  return nextChance(rng, 0.5)
+    ? setMode(rng)
+    : { kind: "setQuorum", writeQuorum: 1 + randomIntBelow(rng, 5), readQuorum: 2 };
 }
 
 const RANDOM_FAULTS: RandomFaultPlan = { fault: { kind: "crash" }, every: seconds(2), lasts: millis(600) };
 
 /** Promotes a random replica without an election. */
 function promoting(rng: RngState): Command {
-  return { kind: "promote", replicaId: assertDefined(replicaIds(3)[nextBelow(rng, 3)], "a replica") };
+  return { kind: "promote", replicaId: assertDefined(replicaIds(3)[randomIntBelow(rng, 3)], "a replica") };
 }
 
 /** Randomly toggles safety rules, promotes a replica, changes quorums or starts random faults. */
 function wildSetting(rng: RngState): Command {
   const choices: readonly Command[] = [
     setMode(rng),
-    { kind: "setRule", rule: assertDefined(RULES[nextBelow(rng, RULES.length)], "a rule"), on: nextChance(rng, 0.3) },
+    {
+      kind: "setRule",
+      rule: assertDefined(RULES[randomIntBelow(rng, RULES.length)], "a rule"),
+      on: nextChance(rng, 0.3),
+    },
     promoting(rng),
     { kind: "setDegrade", synchronousDegrades: nextChance(rng, 0.5) },
-    { kind: "setQuorum", writeQuorum: 1 + nextBelow(rng, 4), readQuorum: 2 },
+    { kind: "setQuorum", writeQuorum: 1 + randomIntBelow(rng, 4), readQuorum: 2 },
     { kind: "setGameDay", plan: RANDOM_FAULTS },
   ];
-  return assertDefined(choices[nextBelow(rng, choices.length)], "a setting");
+  return assertDefined(choices[randomIntBelow(rng, choices.length)], "a setting");
 }
 
 beforeAll(regionStories.load);
@@ -196,7 +202,7 @@ describe("under random faults", () => {
     const [leader = replicaId(1)] = truth.leaders;
     const state = createViewStore().getState();
     const story: Story = {
-      sentence: "Four replicas hold the same vectors.",
+      headline: "Four replicas hold the same vectors.",
       reason: "The write was saved. Nothing was lost.",
       question: "What is lost if one dies?",
     };
@@ -210,7 +216,7 @@ describe("under random faults", () => {
     ]);
     const kill = (label: string, replica: ReplicaId): StoryButton => ({
       label,
-      action: { kind: "give", commands: [{ kind: "crash", replicaId: replica }] },
+      action: { kind: "sendCommands", commands: [{ kind: "crash", replicaId: replica }] },
     });
     const other = assertDefined(
       replicaIds(3).find((id) => id !== leader),

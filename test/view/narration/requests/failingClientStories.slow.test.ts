@@ -57,7 +57,7 @@ describe.each([
     const run = startRun({ mode }, shards);
     for (const command of commands) run.give(command);
     const story = run.storyAfter(seconds(20));
-    expect([story.sentence, story.reason]).toEqual([
+    expect([story.headline, story.reason]).toEqual([
       expect.stringMatching(/writes.* are failing\.$/i),
       expect.stringMatching(cause),
     ]);
@@ -68,15 +68,15 @@ describe.each([
     const run = startRun({ mode }, shards);
     run.give({ kind: "partition", groups: [[c1]] });
     expect(run.storyAfter(seconds(10))).toMatchObject({
-      sentence: expect.stringMatching(/^Some writes.* are failing|cannot write/),
+      headline: expect.stringMatching(/^Some writes.* are failing|cannot write/),
       reason: expect.stringMatching(/^A partition separates|cannot reach any replica/),
-      step: { label: "Heal the network" },
+      button: { label: "Heal the network" },
     });
     run.give({ kind: "heal" });
     const healedAt = run.run.at;
-    const { sentence } = run.storyAfter(ZERO);
-    expect(sentence).not.toMatch(/failing|cannot/);
-    for (let step = 0; step < 30; step += 1) expect(run.storyAfter(millis(200)).sentence).not.toMatch(/failing/);
+    const { headline } = run.storyAfter(ZERO);
+    expect(headline).not.toMatch(/failing|cannot/);
+    for (let step = 0; step < 30; step += 1) expect(run.storyAfter(millis(200)).headline).not.toMatch(/failing/);
     expect(run.eventsSince(healedAt).some(getFailedKind)).toBe(true);
   });
 });
@@ -86,8 +86,8 @@ it("the story of a single shard reports its failing clients, and still leads bac
   run.store.patchState({ shard: 0 });
   run.give({ kind: "partition", groups: [[c1]] });
   expect(run.storyAfter(seconds(10))).toMatchObject({
-    sentence: expect.stringMatching(/^Shard A: some .* are failing\.$/),
-    step: { label: "Back to all shards" },
+    headline: expect.stringMatching(/^Shard A: some .* are failing\.$/),
+    button: { label: "Back to all shards" },
   });
 });
 
@@ -95,7 +95,7 @@ it("a rolling restart that blocks writes says so, and can still be cancelled", (
   const run = startRun({ mode: "synchronous" });
   run.give({ kind: "restartAll", lasts: seconds(10), caughtUp: true, leaderLast: true, handOver: true });
   expect(run.storyAfter(seconds(5))).toMatchObject({
-    sentence: "Writes are failing.",
+    headline: "Writes are failing.",
     reason: "Too few replicas are available for a write quorum.",
     secondaryButton: { label: "Cancel restart" },
   });
@@ -106,8 +106,8 @@ it("replicas do not hold the same vectors while one lags", () => {
   run.give({ kind: "pause", replicaId: r3 });
   run.storyAfter(seconds(5));
   run.give({ kind: "resume", replicaId: r3 });
-  expect(run.storyAfter(ZERO).sentence).toBe("r3 is behind the leader.");
-  expect(run.storyAfter(seconds(5)).sentence).toBe("Three replicas hold the same vectors.");
+  expect(run.storyAfter(ZERO).headline).toBe("r3 is behind the leader.");
+  expect(run.storyAfter(seconds(5)).headline).toBe("Three replicas hold the same vectors.");
 });
 
 it("a story about lost writes counts those acknowledged after their timeout", () => {
@@ -138,7 +138,7 @@ describe("after a sharded rolling restart", () => {
     run.give(restart);
     const story = run.storyAfter(seconds(45));
     const failed = run.eventsSince(from).filter((event) => getFailedKind(event) === "writes").length;
-    expect(story.sentence).toBe("The rolling restart is complete. Nothing was lost.");
+    expect(story.headline).toBe("The rolling restart is complete. Nothing was lost.");
     const [, outage, told] = assertDefined(
       /^Clients saw write outages of (.*) s in total\. Since the restart began, (\d+) writes failed\.$/.exec(
         story.reason,
@@ -149,7 +149,7 @@ describe("after a sharded rolling restart", () => {
     expect(Number(outage)).toBeGreaterThan(3);
     expect(findStyleProblems(story)).toEqual([]);
     run.give({ kind: "setMode", mode: "asynchronous" });
-    expect(run.storyAfter(ZERO).sentence).toMatch(/^The data is split/);
+    expect(run.storyAfter(ZERO).headline).toMatch(/^The data is split/);
   });
 
   it("the story counts its lost writes", () => {
@@ -158,9 +158,9 @@ describe("after a sharded rolling restart", () => {
     run.give({ kind: "partition", groups: [[r3, c1]] });
     run.storyAfter(seconds(8));
     run.give({ kind: "heal" });
-    const { sentence } = run.storyAfter(seconds(35));
+    const { headline } = run.storyAfter(seconds(35));
     const lost = run.eventsSince(0).filter(({ fact }) => fact.kind === "writeLost").length;
-    expect(sentence).toMatch(new RegExp(`^The rolling restart is complete\\. ${lost} writes? (?:was|were) lost\\.$`));
+    expect(headline).toMatch(new RegExp(`^The rolling restart is complete\\. ${lost} writes? (?:was|were) lost\\.$`));
   });
 
   it("a cancelled restart is not called complete", () => {
@@ -168,7 +168,7 @@ describe("after a sharded rolling restart", () => {
     run.give(restart);
     run.storyAfter(seconds(1));
     run.give({ kind: "cancelOrder" });
-    expect(run.storyAfter(seconds(10)).sentence).toBe("The rolling restart ended early. Nothing was lost.");
+    expect(run.storyAfter(seconds(10)).headline).toBe("The rolling restart ended early. Nothing was lost.");
   });
 });
 
@@ -176,7 +176,7 @@ it("does not call a shard available while a partition keeps a client from it", (
   const run = startRun({ replicaCount: 2 }, DEFAULT_SHARDS);
   run.give({ kind: "partition", groups: [[...replicaIds(2), c1]] });
   expect(run.storyAfter(seconds(10))).toMatchObject({
-    sentence: "Shards B and F cannot accept writes.",
+    headline: "Shards B and F cannot accept writes.",
     reason: "m1 and m2 are isolated. Only some clients can write to four other shards.",
   });
 });

@@ -45,14 +45,14 @@ const search = (client: ClientId): Command => ({ kind: "search", client, values,
 
 describe("a search affected by a lost write", () => {
   it("returns an older write, and the story reports the lost newer write", () => {
-    const { sentence, reason, lost, receipts } = storyAfter(leaderless, [
+    const { headline, reason, lost, receipts } = storyAfter(leaderless, [
       fastClock,
       write(c3, put),
       write(c1, put),
       search(c3),
     ]);
     expect(lost).toBe(1);
-    expect(sentence).toEqual(expect.stringMatching(/^The search found a stale “.+”\.$/));
+    expect(headline).toEqual(expect.stringMatching(/^The search found a stale “.+”\.$/));
     expect(reason).toMatch(/^The latest update was acknowledged and then lost\. r3's clock is wrong/);
     // The older write is on every disk, but must not count as a replica of the lost write.
     const copies = receipts.map(({ clientId: who, outcome, storedOn: on }) => [who, outcome, on.length]);
@@ -64,8 +64,8 @@ describe("a search affected by a lost write", () => {
 
   it("finds an item though its delete was acknowledged", () => {
     const gone: WriteDraft = { kind: "delete", id: "shoe" };
-    const { sentence } = storyAfter(leaderless, [fastClock, write(c3, put), write(c1, gone), search(c2)]);
-    expect(sentence).toEqual(expect.stringMatching(/^The search still found “.+”\.$/));
+    const { headline } = storyAfter(leaderless, [fastClock, write(c3, put), write(c1, gone), search(c2)]);
+    expect(headline).toEqual(expect.stringMatching(/^The search still found “.+”\.$/));
   });
 
   it("does not find what a deposed leader had acknowledged", () => {
@@ -74,11 +74,11 @@ describe("a search affected by a lost write", () => {
     const story = [search(c2), cut, write(c1, put), { kind: "heal" } as const];
     expect(storyAfter(cluster, [...story, search(c2)])).toMatchObject({
       lost: 1,
-      sentence: expect.stringMatching(/^The search did not find “.+”\.$/),
+      headline: expect.stringMatching(/^The search did not find “.+”\.$/),
     });
     // This story appears only after the search, and the next fault replaces it.
-    expect(storyAfter(cluster, story).sentence).not.toMatch(/^The search/);
-    expect(storyAfter(cluster, [...story, search(c2), { kind: "crash", replicaId: r2 }]).sentence).not.toMatch(
+    expect(storyAfter(cluster, story).headline).not.toMatch(/^The search/);
+    expect(storyAfter(cluster, [...story, search(c2), { kind: "crash", replicaId: r2 }]).headline).not.toMatch(
       /^The search/,
     );
   });
@@ -86,6 +86,6 @@ describe("a search affected by a lost write", () => {
   it("is not reported once the item has been written again", () => {
     const later = { ...fastClock, offset: millis(0) };
     const story = [fastClock, write(c3, put), write(c1, put), later, write(c3, put), search(c1)];
-    expect(storyAfter(leaderless, story).sentence).not.toMatch(/^The search/);
+    expect(storyAfter(leaderless, story).headline).not.toMatch(/^The search/);
   });
 });

@@ -19,7 +19,7 @@ function anAskedSearch(parts: Partial<UserSearch> = {}): UserSearch {
     k: 2,
     policy: "any",
     kind: "led",
-    askedAt: seconds(5),
+    startedAt: seconds(5),
     outcome: "answered",
     sentTo: [r1],
     coordinator: undefined,
@@ -41,8 +41,8 @@ function anAskedSearch(parts: Partial<UserSearch> = {}): UserSearch {
 
 const quorum = { policy: "quorum", quorumSize: 2, coordinator: r1, answeredBy: r3 } as const;
 const parts = [
-  { replicaId: r1, logEnd: at(52), applied: undefined },
-  { replicaId: r3, logEnd: at(52), applied: at(52) },
+  { replicaId: r1, lastLogVersion: at(52), applied: undefined },
+  { replicaId: r3, lastLogVersion: at(52), applied: at(52) },
 ];
 
 describe("describing a client's search", () => {

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientIds, clientSlotOf, nameOf, type ReplicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { addTime, millis, seconds } from "../../../../src/base/units.ts";
 import { queryReplica } from "../../../../src/host/replicaRunner.ts";
 import { compareSearch, type SearchableRun } from "../../../../src/host/searchComparison.ts";
@@ -34,7 +34,7 @@ import { withMonitor } from "../../../support/withMonitor.ts";
 const K = 4;
 
 function randomFault(rng: RngState): Command {
-  const id = assertDefined(replicaIds(3)[nextBelow(rng, 3)], "a replica");
+  const id = assertDefined(replicaIds(3)[randomIntBelow(rng, 3)], "a replica");
   const near = [...replicaIds(3), ...clientIds(3)].filter(() => nextChance(rng, 0.5));
   const choices: readonly Command[] = [
     { kind: "crash", replicaId: id },
@@ -46,7 +46,7 @@ function randomFault(rng: RngState): Command {
     { kind: "heal" },
     { kind: "heal" },
   ];
-  return assertDefined(choices[nextBelow(rng, choices.length)], "a trouble");
+  return assertDefined(choices[randomIntBelow(rng, choices.length)], "a trouble");
 }
 
 /** Whether a replica that `id` cannot reach accepts writes, or could after an election. */
@@ -131,7 +131,7 @@ function claimsAbout(
 
 /** Returns one run's false sentences and the situations that it covered. */
 async function read(seed: number, mode: "asynchronous" | "quorum" | "leaderless") {
-  const rng = rngStream(seed, Stream.faults, 34);
+  const rng = rngStream(seed, StreamKind.faults, 34);
   const workload = { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 12 } as const;
   const config = { seed, network: DEFAULT_NETWORK, workload, cluster: { ...DEFAULT_CLUSTER, mode } };
   const run = withMonitor(new InlineRun(config, tinyDataset));
@@ -150,7 +150,7 @@ async function read(seed: number, mode: "asynchronous" | "quorum" | "leaderless"
     const frame = captureRunFrame(run);
     apply({ ...frame, frame, branchPoint: undefined });
     const state = store.getState();
-    const angle = nextBelow(rng, 628) / 100;
+    const angle = randomIntBelow(rng, 628) / 100;
     const comparison = await compareSearch(run.state, stores, Float32Array.of(Math.cos(angle), Math.sin(angle)), K);
     const truth = new ClusterOracle(run);
     for (const shop of clientIds(3)) {
@@ -162,12 +162,12 @@ async function read(seed: number, mode: "asynchronous" | "quorum" | "leaderless"
       };
       const watching = derivePreview({ clientId: shop }, comparison, facts);
       const story = narratePreview(createStoryContext(state, frame.config), watching);
-      met.add(toSentenceTemplate(story.sentence));
+      met.add(toSentenceTemplate(story.headline));
       const faults = [
         // A preview button needs no question, because the headline motivates it.
         ...findStyleProblems(story).filter((fault) => !/^no question for/.test(fault)),
         ...findFalseSentences(claimsAbout(comparison, watching), truth, story),
-        ...(story.step === undefined ? [] : [findButtonProblem(story.step, truth, state) ?? []].flat()),
+        ...(story.button === undefined ? [] : [findButtonProblem(story.button, truth, state) ?? []].flat()),
       ];
       for (const fault of faults) wrong.push(`${nameOf(shop)} at ${at}: ${fault}`);
     }

@@ -88,7 +88,7 @@ describe("a machine failure", () => {
     run.command({ kind: "crash", replicaId: previewedChange.machine });
     run.runUntil(seconds(5));
     const stopped = formatList(stuckIn(run).map(shardName));
-    expect(story?.sentence).toBe(`If m5 dies, writes to ${stopped} stop.`);
+    expect(story?.headline).toBe(`If m5 dies, writes to ${stopped} stop.`);
     expect(story?.reason).toBe("Too few replicas would be reachable.");
   });
 

@@ -1,7 +1,7 @@
 // The shard map describes a search accurately, and predicts what probing more shards would find.
 import { describe, expect, it } from "vitest";
 import { clientId, logIndex, term } from "../../../../src/base/ids.ts";
-import { nextBelow, rngStream } from "../../../../src/base/rng.ts";
+import { randomIntBelow, rngStream } from "../../../../src/base/rng.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import type { MergedAnswer } from "../../../../src/model/protocol/shards/shards.ts";
 import {
@@ -45,7 +45,7 @@ describe("a search on the shard map", () => {
   });
 
   const answer: MergedAnswer = {
-    ...{ number: 1, client: clientId(1), askedAt: seconds(1), endedAt: seconds(1.02), outcome: "whole" },
+    ...{ searchNumber: 1, client: clientId(1), startedAt: seconds(1), endedAt: seconds(1.02), outcome: "whole" },
     neighbours: [],
     trueNearest: [..."abcde"].map((id, at) => ({ id, shard: at < 3 ? 0 : at - 2 })),
     missing: [..."de"].map((id, at) => ({ id, shard: at + 1, why: "notAsked" as const })),
@@ -94,10 +94,10 @@ describe("a search on the shard map", () => {
       });
     const rng = rngStream(5, 1);
     for (let round = 0; round < 400; round += 1) {
-      const heard = 1 + nextBelow(rng, 6);
-      const items = Array.from({ length: 2 + nextBelow(rng, 8) }, (_, at) => {
-        const shard = nextBelow(rng, 6);
-        const fate = shard < heard ? (fates[nextBelow(rng, fates.length)] ?? "right") : ("notAsked" as const);
+      const heard = 1 + randomIntBelow(rng, 6);
+      const items = Array.from({ length: 2 + randomIntBelow(rng, 8) }, (_, at) => {
+        const shard = randomIntBelow(rng, 6);
+        const fate = shard < heard ? (fates[randomIntBelow(rng, fates.length)] ?? "right") : ("notAsked" as const);
         return { id: `item-${at}`, shard, fate };
       });
       const mixed: MergedAnswer = {
@@ -115,7 +115,7 @@ describe("a search on the shard map", () => {
           ...{ shard, outcome: "answered" as const, endedAt: seconds(1.02), queriedReplicas: [] },
         })),
       };
-      const nprobe = 1 + nextBelow(rng, 6);
+      const nprobe = 1 + randomIntBelow(rng, 6);
       const isFound = ({ shard, fate }: (typeof items)[number]) =>
         shard < nprobe && (fate === "right" || fate === "notAsked");
       const found = items.filter(isFound).length;

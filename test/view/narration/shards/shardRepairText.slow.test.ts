@@ -54,7 +54,7 @@ function seen(run: ShardedRun, previewedChange?: HypotheticalChange) {
     }),
     "a story",
   );
-  return { sharded: assertDefined(sharded, "a store"), config, story, said: `${story.sentence} ${story.reason}` };
+  return { sharded: assertDefined(sharded, "a store"), config, story, said: `${story.headline} ${story.reason}` };
 }
 
 function kill(run: ShardedRun, machines: readonly number[], wait: number): void {
@@ -110,15 +110,15 @@ describe("the story of a cluster with automatic repair", () => {
     const run = healing({ room: 3 });
     kill(run, [1], 1.5);
     const { story, sharded, config } = seen(run);
-    expect([story.reason.split(". ")[1], story.step?.label]).toEqual([
+    expect([story.reason.split(". ")[1], story.button?.label]).toEqual([
       "No machine can take a new replica.",
       "Add a machine",
     ]);
-    expect(seen(run, { kind: "joins" }).story.sentence).toBe("If a machine joins, it takes three missing replicas.");
+    expect(seen(run, { kind: "joins" }).story.headline).toBe("If a machine joins, it takes three missing replicas.");
     run.command({ kind: "addMachine" });
     kill(run, [], 1.5);
     expect(ways(planRebalance(sharded, config, { kind: "joins" })?.replacements ?? [])).toEqual(
-      ways(run.sharded.state.healing.rebuilt),
+      ways(run.sharded.state.repair.rebuilt),
     );
   });
 
@@ -126,14 +126,14 @@ describe("the story of a cluster with automatic repair", () => {
     const run = healing({ zones: buildZones([1, 2, 3], [4, 5, 6]) });
     const { story, sharded, config } = seen(run, { kind: "dark", zone: "a" });
     const repair = predictRepairs(sharded, config, [m(1), m(2), m(3)]);
-    expect(story.sentence).toBe("If zone a fails, writes to A, B and F stop.");
+    expect(story.headline).toBe("If zone a fails, writes to A, B and F stop.");
     kill(run, [1, 2, 3], 2.5);
     expect(seen(run).story).toMatchObject({
-      sentence: "Shards A, B and F cannot accept writes.",
+      headline: "Shards A, B and F cannot accept writes.",
       note: "A shard without a majority cannot rebuild its replicas.",
     });
     expect(repair?.repairLabels[0]).toBe("cannot rebuild");
-    expect(ways(repair?.replacements ?? [])).toEqual(ways(run.sharded.state.healing.rebuilt));
+    expect(ways(repair?.replacements ?? [])).toEqual(ways(run.sharded.state.repair.rebuilt));
   });
 
   it("does not offer to heal a partition unrelated to the unavailable shards", () => {
@@ -144,13 +144,13 @@ describe("the story of a cluster with automatic repair", () => {
     run.command({ kind: "refuseWrites", replicaId: m(2) });
     kill(run, [], 2);
     const { story } = seen(run);
-    expect(story.sentence).toMatch(/^Shards? .* cannot accept writes/);
-    expect(story.step?.label).toMatch(/^Look inside shard/);
+    expect(story.headline).toMatch(/^Shards? .* cannot accept writes/);
+    expect(story.button?.label).toMatch(/^Look inside shard/);
   });
 
   it("does not call a shard healthy when it has too few voters", () => {
     const { sharded, config } = seen(healing());
-    const quorumHealth = { voters: 2, connectedVoters: 2, requiredVoters: 2 };
+    const quorumHealth = { voterCount: 2, connectedVoters: 2, requiredVoters: 2 };
     const shards = sharded.shards.map((shard, at) => (at === 1 ? { ...shard, quorumHealth } : shard));
     expect(describeUnderReplication({ ...sharded, shards }, config, [])).toBe("One more failure can stop B.");
   });
@@ -158,9 +158,9 @@ describe("the story of a cluster with automatic repair", () => {
   it("does not blame a failure for shards that have already stopped", () => {
     const run = healing();
     kill(run, [1, 2], 3);
-    expect(seen(run).story.sentence).toBe("Shards A and F cannot accept writes.");
+    expect(seen(run).story.headline).toBe("Shards A and F cannot accept writes.");
     const { story } = seen(run, { kind: "dies", machine: m(4) });
-    expect(story.sentence).toBe("If m4 dies, no more shards stop.");
+    expect(story.headline).toBe("If m4 dies, no more shards stop.");
     expect(story.reason).toMatch(/^Two shards have already stopped\./);
     expect(story.reason).not.toContain("Rebuilding");
   });
@@ -177,7 +177,7 @@ describe("the story of a cluster with automatic repair", () => {
         ] as const;
         expect([story, ...previewedChange.map((one) => seen(run, one).story)].flatMap(findStyleProblems)).toEqual([]);
         const lacking = run.sharded.clusters.flatMap((cluster, shard) =>
-          committedMembers(cluster).voters.some((id) => cluster.members[slotOf(id)]?.alive !== true)
+          committedMembers(cluster).voters.some((id) => cluster.replicas[slotOf(id)]?.alive !== true)
             ? shardName(shard)
             : [],
         );
@@ -195,7 +195,7 @@ describe("the story of a cluster with automatic repair", () => {
 
 describe("the story of a rolling restart", () => {
   const RESTART = { kind: "restartAll", lasts: seconds(1), caughtUp: true, leaderLast: true, handOver: true } as const;
-  const CALL_OFF = { kind: "give", commands: [{ kind: "cancelOrder" }] };
+  const CALL_OFF = { kind: "sendCommands", commands: [{ kind: "cancelOrder" }] };
 
   it("names the restarting machine, and offers to cancel until it is cancelled", () => {
     const run = healing({ healAfter: seconds(10) });
@@ -208,7 +208,7 @@ describe("the story of a rolling restart", () => {
     expect(findStyleProblems(story)).toEqual([]);
     const opened = selectShardedStory({ ...createViewStore().getState(), ...seen(run), shard: 0 });
     expect(opened).toMatchObject({
-      sentence: expect.stringMatching(/^Shard A/),
+      headline: expect.stringMatching(/^Shard A/),
       secondaryButton: { action: CALL_OFF },
     });
     expect(opened?.note).toMatch(/^The restart has reached m\d\.$/);
@@ -226,10 +226,10 @@ describe("the story of a rolling restart", () => {
     run.command(RESTART);
     kill(run, [], 4);
     expect(seen(run).story).toMatchObject({
-      sentence: "The rolling restart has stalled.",
+      headline: "The rolling restart has stalled.",
       reason: "m1 is isolated. The restart waits until m1 has caught up.",
       secondaryButton: { action: CALL_OFF },
-      step: { label: "Heal the network" },
+      button: { label: "Heal the network" },
     });
   });
 
@@ -280,7 +280,7 @@ describe("the story of a rolling restart", () => {
           virtualNow: run.at,
         });
         const isNeeded = links.some((link) => link.from === from && link.to === to && link.isNeeded);
-        expect(story?.sentence === "The rolling restart has stalled.", `m${from} and m${to}`).toBe(isNeeded);
+        expect(story?.headline === "The rolling restart has stalled.", `m${from} and m${to}`).toBe(isNeeded);
         return isNeeded;
       });
     expect(new Set(told)).toEqual(new Set([true, false]));
@@ -295,9 +295,9 @@ describe("the story of a rolling restart", () => {
     untilCatchingUp(run).command({ kind: "isolate", replicaId: m(2) });
     kill(run, [], 3);
     expect(seen(run).story).toMatchObject({
-      sentence: "The rolling restart has stalled.",
+      headline: "The rolling restart has stalled.",
       reason: "m2 is isolated. The restart waits until m1 has caught up.",
-      step: { label: "Heal the network" },
+      button: { label: "Heal the network" },
     });
   });
 
@@ -305,9 +305,9 @@ describe("the story of a rolling restart", () => {
     const run = disconnectDuringFirstRestart(1, [2, 3]);
     kill(run, [], 4);
     expect(seen(run).story).toMatchObject({
-      sentence: "The rolling restart has stalled.",
+      headline: "The rolling restart has stalled.",
       reason: "The restart waits until m1 has caught up.",
-      step: { label: "Heal the network" },
+      button: { label: "Heal the network" },
     });
   });
 

@@ -52,11 +52,11 @@ describe("shards with a controller", () => {
     const { story, config, labels } = look(run);
     expect(labels.map(({ blockedReason }) => blockedReason)).toEqual(["failover due", undefined, "follower silent"]);
     expect(story.note).toBe("The controller waits for a timeout before it declares m1 down.");
-    if (story.step?.action.kind !== "skip") throw new Error("The story offers no skip.");
-    run.runUntil(findSkipTarget(config, story.step.action.countdown));
-    expect(look(run).story.sentence).toMatch(/Most clients are stalled/);
+    if (story.button?.action.kind !== "skip") throw new Error("The story offers no skip.");
+    run.runUntil(findSkipTarget(config, story.button.action.countdown));
+    expect(look(run).story.headline).toMatch(/Most clients are stalled/);
     runAfter(run, 10);
-    expect(look(run).story.sentence).toMatch(/All shards are available/);
+    expect(look(run).story.headline).toMatch(/All shards are available/);
   });
 
   it("tell of a leader that may drop followers, up to the loss and its remedy", () => {
@@ -90,16 +90,19 @@ describe("shards with a controller", () => {
   ])("blame the controller after %j", (fault, state, label) => {
     const run = start();
     runAfter(run, 1, fault);
-    expect(look(run).story.sentence).toBe(`The controller is ${state}. All shards are available.`);
+    expect(look(run).story.headline).toBe(`The controller is ${state}. All shards are available.`);
     runAfter(run, 1, crash(1));
-    expect(look(run).story).toMatchObject({ note: expect.stringMatching(/^Without the controller/), step: { label } });
+    expect(look(run).story).toMatchObject({
+      note: expect.stringMatching(/^Without the controller/),
+      button: { label },
+    });
   });
 
   it("offer to restart the replica that is in sync", () => {
     const run = start({}, { count: 1 });
     runAfter(run, 1, crash(1));
     runAfter(run, 1, crash(2));
-    expect(look(run).story.step?.label).toBe("Restart m2");
+    expect(look(run).story.button?.label).toBe("Restart m2");
     runAfter(run, 1, { kind: "restart", replicaId: m(1) });
     expect(look(run).story.note).toMatch(/^No running replica of A is in sync/);
   });
@@ -202,8 +205,8 @@ describe("shards whose machines run the controller", () => {
           createKillCommand(replicaId),
           ...(["crash", "pause", "isolate", "wipe"] as const).map((kind) => ({ kind, replicaId })),
         );
-        const { action } = look(run).story.step ?? {};
-        const command = round % 2 === 1 && action?.kind === "give" ? action.commands[0] : fault;
+        const { action } = look(run).story.button ?? {};
+        const command = round % 2 === 1 && action?.kind === "sendCommands" ? action.commands[0] : fault;
         if (command.kind !== "nextMessage" && run.sharded.problemOf(command) === undefined) run.command(command);
         for (let sample = 0; sample < 30; sample += 1) {
           runAfter(run, 0.15);
@@ -222,10 +225,10 @@ describe("shards whose machines run the controller", () => {
         }
         const { story } = look(run);
         runAfter(run, 3);
-        if (look(run).story.sentence !== story.sentence) continue;
-        if (/All shards are available/.test(story.sentence))
+        if (look(run).story.headline !== story.headline) continue;
+        if (/All shards are available/.test(story.headline))
           expect(listSilentShards(run), formatStory(story)).toEqual([]);
-        if (story.sentence === "No shard can accept writes." && story.question === "How can writes resume?")
+        if (story.headline === "No shard can accept writes." && story.question === "How can writes resume?")
           expect(listSilentShards(run), formatStory(story)).toEqual([0, 1, 2]);
       }
     },

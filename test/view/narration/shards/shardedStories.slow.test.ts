@@ -151,8 +151,8 @@ const CLAIMS: readonly Claim[] = [
   ],
 ];
 
-function wrongIn({ sentence, reason, note = "" }: Story, truth: ShardedGroundTruth): readonly string[] {
-  const said = [sentence, reason, note].flatMap((part) => part.split(/(?<=\.) /)).map((one) => one.replace(/\.$/, ""));
+function wrongIn({ headline, reason, note = "" }: Story, truth: ShardedGroundTruth): readonly string[] {
+  const said = [headline, reason, note].flatMap((part) => part.split(/(?<=\.) /)).map((one) => one.replace(/\.$/, ""));
   const clauses = said.flatMap((words) => [
     ...words.matchAll(new RegExp(`(${NAMES}) (?:is|are) (down|isolated|paused)`, "g")),
   ]);
@@ -192,7 +192,7 @@ describe("the story of a sharded cluster", () => {
   it("is rejected by the checker when it is false", () => {
     const run = createMonitoredShardedRun(shardedTestConfig(1), tinyDataset);
     run.runUntil(seconds(1));
-    const untrue = { sentence: "m2 is down. All shards are available.", reason: "Shard D cannot accept writes." };
+    const untrue = { headline: "m2 is down. All shards are available.", reason: "Shard D cannot accept writes." };
     const wrong = ["Shard D cannot accept writes", "m2 is down"];
     expect(wrongIn(untrue, new ShardedGroundTruth(run))).toEqual(wrong);
   });
@@ -209,7 +209,7 @@ describe("the story of a sharded cluster", () => {
     ["half of the machines", "quorum", [1, 2, 3], "Shards C, D and E cannot accept writes."],
     ["half of the machines", "leaderless", [1, 2, 3], "Shards C, D and E cannot accept writes."],
     ["no machine", "quorum", [], "No shard can accept writes."],
-  ] as const)("reports unreachable shards as unavailable: clients with %s, %s", (_, mode, machines, sentence) => {
+  ] as const)("reports unreachable shards as unavailable: clients with %s, %s", (_, mode, machines, headline) => {
     const run = createMonitoredShardedRun(
       shardedTestConfig(1, {}, { cluster: { ...DEFAULT_CLUSTER, mode } }),
       tinyDataset,
@@ -222,9 +222,9 @@ describe("the story of a sharded cluster", () => {
       expect(wrongIn(storyOf(run), new ShardedGroundTruth(run)), `${second} s`).toEqual([]);
     }
     expect(storyOf(run)).toMatchObject({
-      sentence,
+      headline,
       reason: expect.stringMatching(/no client can reach a replica/i),
-      step: { label: "Heal the network" },
+      button: { label: "Heal the network" },
     });
   });
 
@@ -247,8 +247,8 @@ describe("the story of a sharded cluster", () => {
     for (const to of [replicaId(2), replicaId(3)]) run.command({ kind: "cut", from: replicaId(1), to });
     run.runUntil(seconds(3));
     expect(storyOf(run)).toMatchObject({
-      sentence: "Shard A cannot accept writes.",
-      step: { label: "Heal the network" },
+      headline: "Shard A cannot accept writes.",
+      button: { label: "Heal the network" },
     });
   });
 
@@ -274,7 +274,7 @@ describe("the story of a sharded cluster", () => {
         [...findStyleProblems(story), ...wrongIn(story, new ShardedGroundTruth(run))],
         JSON.stringify(story),
       ).toEqual([]);
-      told.add(story.sentence);
+      told.add(story.headline);
     }
     expect(told.size).toBeGreaterThan(kindOfCluster({ mode }) === "leaderless" ? 2 : 3);
   });

@@ -100,7 +100,7 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
 
     const oracle = createStepOracle((await walk.session.inputs()).inputs);
     const [hashes, problems] = [[] as string[], new Set<string>()];
-    const describePlace = () => `${walk.frame.virtualNow} ${walk.frame.runHash} ${walk.story?.sentence}`;
+    const describePlace = () => `${walk.frame.virtualNow} ${walk.frame.runHash} ${walk.story?.headline}`;
     while (hashes.length < STEPS) {
       const before = walk.frame;
       hashes.push(describePlace());
@@ -111,7 +111,7 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
         frame.sharded?.shards[step.shard]?.replicas.map(({ machine }) => machine && machineName(machine)) ?? [];
       const found = oracle(step, names, { ...getEventContext(walk.store.getState()), isSharded: isOverview })(caption);
       if (summarizePicture(before, isOverview) === summarizePicture(frame, isOverview)) found.push("no change");
-      if (assertDefined(walk.story, "a caption").sentence.length > 60) found.push("too long");
+      if (assertDefined(walk.story, "a caption").headline.length > 60) found.push("too long");
       for (const problem of found) problems.add(`${problem} <${caption}>`);
     }
     expect([...problems]).toEqual([]);

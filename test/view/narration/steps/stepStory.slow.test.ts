@@ -22,7 +22,7 @@ it("refuses a shorter log with the numbers", async () => {
     "r3 has timed out, and asks for votes. It starts term 2 and votes for itself. r3 has 1 vote and needs 2.",
   );
   await walk.stepUntil(/r2 refuses/);
-  expect(walk.story?.sentence).toBe("r2 refuses, because its log ends at 2 and r3's at 1.");
+  expect(walk.story?.headline).toBe("r2 refuses, because its log ends at 2 and r3's at 1.");
 });
 
 it("explains a vote that was split on purpose", async () => {
@@ -53,13 +53,13 @@ it("counts repeated split votes, and offers a cure that works", async () => {
   const walk = await start({ electionTimeout: ["150ms", "150ms"] });
   await walk.give(to("crash", 1));
   await walk.wait(5_000);
-  const { reason, step } = selectStory(walk.store.getState());
+  const { reason, button } = selectStory(walk.store.getState());
   const failures = Math.max(...walk.frame.replicas.map(({ status }) => status.currentTerm)) - 2;
   expect(failures).toBeGreaterThan(30);
   expect(reason).toBe(
     `${failures} elections have failed, the last by a split vote. Every timeout is 150 ms, so a tie can repeat.`,
   );
-  await walk.give(...(step?.action.kind === "give" ? step.action.commands : []));
+  await walk.give(...(button?.action.kind === "sendCommands" ? button.action.commands : []));
   await walk.stepUntil(/wins/);
 });
 
@@ -82,7 +82,9 @@ it.each([
   await walk.stepUntil(onMajority);
   await walk.give(cut(1, 3), to("crash", 1), { kind: "heal" }, to("restart", 5), to("timeOut", 5), to("timeOut", 5));
   await walk.stepUntil(/r3 replaces its entry 2 with r5's entry 2/);
-  const broken = walk.store.getState().feed.flatMap(({ fact }) => (fact.kind === "verdictBroken" ? fact.name : []));
+  const broken = walk.store
+    .getState()
+    .eventFeed.flatMap(({ fact }) => (fact.kind === "verdictBroken" ? fact.name : []));
   expect(broken.filter((name) => name === "LeaderCompleteness")).toEqual(violated);
 });
 
@@ -137,7 +139,7 @@ it("shows a forced timeout even if a heartbeat is due in the same instant", asyn
   await walk.give(to("timeOut", 2));
   await walk.session.seekStep("next", { shard: 0, commandTarget: replicaId(2) });
   await walk.look();
-  expect(walk.story?.sentence).toBe("r2 has timed out, and asks for votes.");
+  expect(walk.story?.headline).toBe("r2 has timed out, and asks for votes.");
 });
 
 it("gives a step up if the user plays the run meanwhile", async () => {

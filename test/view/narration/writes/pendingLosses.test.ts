@@ -57,10 +57,10 @@ function watchHeal(cluster: object, leader: string, others: readonly string[], m
     const marks = selectTimelineMarks(state).filter(({ event }) => event.fact.kind === "writeLost");
     return {
       ...selectLossFigures(state),
-      sentence: (selectShardedStory(state) ?? selectStory(state)).sentence,
+      sentence: (selectShardedStory(state) ?? selectStory(state)).headline,
       ownWrites: run instanceof InlineRun ? [...userWriteOutcomes(run.state, monitorOf(run.state)).values()] : [],
       receipts: state.receipts.map((receipt) => getReceiptState(receipt, selectEventsAtRisk(state))),
-      feed: buildFeedRows(state.feed)
+      feed: buildFeedRows(state.eventFeed)
         .map((row) => describeFeedRow(row, getEventContext(state)))
         .join("\n"),
       kinds: [...new Set(marks.map(({ kind }) => kind))],

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, type ReplicaId } from "../../../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { addTime, type Micros, millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
@@ -23,7 +23,7 @@ const WAITING = /^Wait until (r\d|the other side) (?:acknowledges the next|adds 
  * remained after a later write had been acknowledged.
  */
 function waitsAfterCut(seed: number, mode: ReplicationMode, oneWay: Micros) {
-  const rng = rngStream(seed, Stream.faults, 31);
+  const rng = rngStream(seed, StreamKind.faults, 31);
   const run = withMonitor(
     new InlineRun(
       {
@@ -40,7 +40,7 @@ function waitsAfterCut(seed: number, mode: ReplicationMode, oneWay: Micros) {
   );
   const store = createViewStore();
   const apply = createFrameApplier(store);
-  run.runUntil(addTime(seconds(4), millis(nextBelow(rng, 1_000))));
+  run.runUntil(addTime(seconds(4), millis(randomIntBelow(rng, 1_000))));
   const leader = assertDefined(new ClusterOracle(run).leaders[0], "a leader");
   run.command({ kind: "partition", groups: [[leader, clientId(leader)]] });
   let since: { readonly at: Micros; readonly note: string } | undefined;
@@ -62,12 +62,12 @@ function waitsAfterCut(seed: number, mode: ReplicationMode, oneWay: Micros) {
     const from = since.at;
     const isSaved = store
       .getState()
-      .feed.some(
+      .eventFeed.some(
         ({ at: savedAt, fact }) =>
           fact.kind === "writeAcknowledged" &&
           (what === "write" || fact.operation.kind === "put") &&
           savedAt - fact.latency > from &&
-          [...run.state.members].some(({ id, status }) => isByThem(id) && status.currentTerm === fact.version.term),
+          [...run.state.replicas].some(({ id, status }) => isByThem(id) && status.currentTerm === fact.version.term),
       );
     if (isSaved) late.push(at);
   }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId, replicaIds, term } from "../../../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { addTime, millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
@@ -49,11 +49,11 @@ function runWithIsolatedReplica(seed: number, replicaCount: number, preVote: boo
       at = addTime(at, millis(100));
       run.runUntil(at);
       const extent = { end: run.state.now, lastSequence: run.state.eventSequence.last, branch: 0 };
-      const clock = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, failure: undefined, extent };
+      const clock = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, runError: undefined, extent };
       const frame = buildFrame(run.state, clock);
       apply({ frame, ...frame, branchPoint: undefined });
-      const { sentence } = selectStory(store.getState());
-      if (sentences.at(-1) !== sentence) sentences.push(sentence);
+      const { headline } = selectStory(store.getState());
+      if (sentences.at(-1) !== headline) sentences.push(headline);
     }
   };
   play(seconds(2));
@@ -77,10 +77,10 @@ describe("an isolated replica", () => {
     (seed, many, preVote) => {
       const { alone, cutAt, sentences, state } = runWithIsolatedReplica(seed, many, preVote);
       const ofIt = (event: ClusterEvent) => event.at > cutAt && getElectionCandidate(event) === alone;
-      const held = state.feed.filter((event) => ofIt(event) && event.fact.kind === "electionStarted");
+      const held = state.eventFeed.filter((event) => ofIt(event) && event.fact.kind === "electionStarted");
       expect(held.length).toBeGreaterThan(10);
-      const rows = buildFeedRows(state.feed.filter((event) => getEventImportance(event) !== "routine")).filter((row) =>
-        ofIt(getRowBounds(row).last),
+      const rows = buildFeedRows(state.eventFeed.filter((event) => getEventImportance(event) !== "routine")).filter(
+        (row) => ofIt(getRowBounds(row).last),
       );
       expect(rows.map((row) => describeFeedRow(row, context))).toEqual([
         expect.stringMatching(
@@ -130,11 +130,11 @@ describe("failed elections", () => {
 
   it("include every event exactly once in random sequences", () => {
     for (let seed = 1; seed <= 200; seed += 1) {
-      const rng = rngStream(seed, Stream.faults, 44);
+      const rng = rngStream(seed, StreamKind.faults, 44);
       const ids = [r1, r2, r3];
       const events = Array.from({ length: 40 }, (_, n): ClusterEvent => {
-        const id = assertDefined(ids[nextBelow(rng, 3)], "a replica");
-        const other = assertDefined(ids[nextBelow(rng, 3)], "a replica");
+        const id = assertDefined(ids[randomIntBelow(rng, 3)], "a replica");
+        const other = assertDefined(ids[randomIntBelow(rng, 3)], "a replica");
         const inTerm = term(n + 1);
         const choices = [
           () => stands(id, n + 1),
@@ -145,10 +145,10 @@ describe("failed elections", () => {
           () => replicaEvent(id, { kind: "leaderHeard", term: inTerm, leader: other }),
           () => done({ kind: "crash", replicaId: id }),
         ];
-        return assertDefined(choices[nextBelow(rng, choices.length)], "a choice")();
+        return assertDefined(choices[randomIntBelow(rng, choices.length)], "a choice")();
       });
-      const told = buildFeedRows(events, { lastEventSequence: events[nextBelow(rng, 40)]?.sequence }).flatMap((row) =>
-        getRowEvents(row),
+      const told = buildFeedRows(events, { lastEventSequence: events[randomIntBelow(rng, 40)]?.sequence }).flatMap(
+        (row) => getRowEvents(row),
       );
       expect(told.toSorted((a, b) => a.sequence - b.sequence)).toEqual(events);
       // An unmarked election always follows an earlier election by the same replica.

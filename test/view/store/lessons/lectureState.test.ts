@@ -60,7 +60,7 @@ if (!isLectureId(id)) throw new Error("That should be an id.");
 const lecture: Lecture = {
   id,
   isBlack: false,
-  began: 0,
+  beganAt: 0,
   timedLesson: undefined,
   timetableStart: undefined,
   votes: {},

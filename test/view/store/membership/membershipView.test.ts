@@ -84,7 +84,7 @@ it("the story of a leaderless removal names the replica that it waits for", () =
   const storyAfter = (cluster: Partial<ClusterConfig>, ...commands: readonly Command[]) =>
     selectStory({ ...createViewStore().getState(), ...factsOf({ ...LEADERLESS, ...cluster }, ...commands) });
   const reason = "More replicas must respond first, but r3 is unavailable.";
-  expect(storyAfter({}, crash(r3), remove(r2))).toMatchObject({ sentence: "r2 is being removed.", reason });
+  expect(storyAfter({}, crash(r3), remove(r2))).toMatchObject({ headline: "r2 is being removed.", reason });
   expect(storyAfter({}, { kind: "pause", replicaId: r3 }, remove(r2))).toMatchObject({ reason });
   expect(storyAfter({}, { kind: "isolate", replicaId: r3 }, remove(r2))?.reason).toMatch(/a partition prevents it/);
 });
@@ -106,7 +106,7 @@ describe("the story after a membership request", () => {
   it("says what clients saw of a rolling restart", () => {
     const all: Command = { kind: "restartAll", lasts: millis(200), caughtUp: true, leaderLast: true, handOver: true };
     expect(storyAfter(all, seconds(5))).toMatchObject({
-      sentence: "The rolling restart is complete. Nothing was lost.",
+      headline: "The rolling restart is complete. Nothing was lost.",
       reason: "Clients saw no write outage.",
     });
     expect(storyAfter(all, seconds(5), LEADERLESS).reason).toBe("Clients saw no write outage.");
@@ -126,20 +126,20 @@ describe("the story after a membership request", () => {
     expect(storyAfter(all, seconds(1), {}, cut)).toMatchObject({
       reason: "r2 is isolated. The restart waits until r2 has caught up.",
       question: "How can it continue?",
-      step: { label: "Heal the network" },
+      button: { label: "Heal the network" },
     });
     expect(storyAfter(all, millis(100), {}, { kind: "isolate", replicaId: r3 }).reason).toBe("r3 is restarting.");
-    const { question, step } = storyAfter(
+    const { question, button } = storyAfter(
       all,
       millis(100),
       { rollingRestart: undefined },
       { kind: "isolate", replicaId: r3 },
     );
-    expect([question, step?.label]).toEqual(["How can writes resume?", "Heal the network"]);
+    expect([question, button?.label]).toEqual(["How can writes resume?", "Heal the network"]);
   });
 
   it("says why the others vote after the removal of the leader", () => {
-    expect(storyAfter(remove(r1), millis(100)).sentence).toBe(
+    expect(storyAfter(remove(r1), millis(100)).headline).toBe(
       "The leader r1 was removed. The followers hold an election.",
     );
   });

@@ -11,7 +11,7 @@ import {
   replicaIds,
   term,
 } from "../../../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { addTime, millis, seconds } from "../../../../src/base/units.ts";
 import { queryReplica } from "../../../../src/host/replicaRunner.ts";
 import { compareSearch, type SearchableRun } from "../../../../src/host/searchComparison.ts";
@@ -38,9 +38,9 @@ function storeOf(run: InlineRun, id: ReplicaId): ReadonlyMap<string, Item> {
 }
 
 function randomFault(rng: RngState): Command {
-  const id = assertDefined(replicaIds(3)[nextBelow(rng, 3)], "a server");
+  const id = assertDefined(replicaIds(3)[randomIntBelow(rng, 3)], "a server");
   const near = [...replicaIds(3), ...clientIds(3)].filter(() => nextChance(rng, 0.5));
-  const item = assertDefined(tinyDataset.items[nextBelow(rng, tinyDataset.items.length)], "an item");
+  const item = assertDefined(tinyDataset.items[randomIntBelow(rng, tinyDataset.items.length)], "an item");
   const choices: readonly Command[] = [
     { kind: "crash", replicaId: id },
     { kind: "restart", replicaId: id },
@@ -52,7 +52,7 @@ function randomFault(rng: RngState): Command {
     { kind: "write", client: clientId(1), draft: { kind: "delete", id: item.id } },
     { kind: "write", client: clientId(2), draft: { kind: "delete", id: item.id } },
   ];
-  return assertDefined(choices[nextBelow(rng, choices.length)], "a trouble");
+  return assertDefined(choices[randomIntBelow(rng, choices.length)], "a trouble");
 }
 
 /** The false claim about `product`; undefined when all of them hold. */
@@ -63,7 +63,7 @@ function faultOf(
   best: readonly string[],
   shown: readonly string[],
 ): string | undefined {
-  const { item, isShown, current } = product;
+  const { item, isInAnswer, current } = product;
   const saved = monitorOf(run.state).truth.latestById.get(item.id);
   const held = storeOf(run, server).get(item.id);
   const isCurrent = held !== undefined && saved !== undefined && compareVersions(held.version, saved.version) === 0;
@@ -73,30 +73,30 @@ function faultOf(
   const isLost = saved?.write !== undefined && (saved.write.isLost || doomed.has(saved.write));
   const words = getProductNote(product)?.label ?? "";
   const holds = (() => {
-    if (words === "") return isShown && isCurrent && saved.item !== undefined;
+    if (words === "") return isInAnswer && isCurrent && saved.item !== undefined;
     if (words === "shown instead")
       return isCurrent && !best.includes(item.id) && best.some((id) => !shown.includes(id));
     switch (words) {
       case "missing here":
-        return !isShown && held === undefined && !isLost && best.includes(item.id);
+        return !isInAnswer && held === undefined && !isLost && best.includes(item.id);
       case "missing: stale version here":
-        return !isShown && held !== undefined && isOlder && !isLost && best.includes(item.id);
+        return !isInAnswer && held !== undefined && isOlder && !isLost && best.includes(item.id);
       case "lost":
-        return !isShown && isLost && !isAtRisk && best.includes(item.id);
+        return !isInAnswer && isLost && !isAtRisk && best.includes(item.id);
       case "its latest write is at risk":
         return isAtRisk && !isCurrent;
       case "displaced":
-        return !isShown && isCurrent && best.includes(item.id);
+        return !isInAnswer && isCurrent && best.includes(item.id);
       case "was deleted":
-        return isShown && saved?.item === undefined && isOlder;
+        return isInAnswer && saved?.item === undefined && isOlder;
       case "its deletion was lost":
-        return isShown && saved?.item === undefined && isLost && !isAtRisk;
+        return isInAnswer && saved?.item === undefined && isLost && !isAtRisk;
       case "renamed to":
       case "stale description":
       case "stale":
-        return isShown && isOlder && !isLost && saved?.item?.payload === current;
+        return isInAnswer && isOlder && !isLost && saved?.item?.payload === current;
       case "its latest update was lost":
-        return isShown && isLost && !isAtRisk && saved?.item !== undefined;
+        return isInAnswer && isLost && !isAtRisk && saved?.item !== undefined;
       case "hidden by a newer write":
       case "not acknowledged yet":
         return true;
@@ -109,7 +109,7 @@ function faultOf(
 
 /** Samples the preview during random faults. Returns every false claim and every note seen. */
 async function read(seed: number, mode: "asynchronous" | "quorum") {
-  const rng = rngStream(seed, Stream.faults, 33);
+  const rng = rngStream(seed, StreamKind.faults, 33);
   const workload = { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 12 } as const;
   const config = { seed, network: DEFAULT_NETWORK, workload, cluster: { ...DEFAULT_CLUSTER, mode } };
   const run = withMonitor(new InlineRun(config, tinyDataset));
@@ -123,12 +123,12 @@ async function read(seed: number, mode: "asynchronous" | "quorum") {
   for (let at = seconds(1); at <= seconds(14); at = addTime(at, millis(170))) {
     run.runUntil(at);
     if (nextChance(rng, 0.3)) run.command(randomFault(rng));
-    const angle = nextBelow(rng, 628) / 100;
+    const angle = randomIntBelow(rng, 628) / 100;
     const comparison = await compareSearch(run.state, stores, Float32Array.of(Math.cos(angle), Math.sin(angle)), K);
     const best = comparison.trueNearest.map(({ id }) => id);
     for (const answer of comparison.answers.filter(({ alive }) => alive)) {
       const { products, isWrong } = markResults(comparison, answer);
-      const shown = products.filter(({ isShown }) => isShown).map(({ item }) => item.id);
+      const shown = products.filter(({ isInAnswer }) => isInAnswer).map(({ item }) => item.id);
       expect(shown).toEqual(answer.neighbours.map(({ id }) => id));
       for (const product of products) {
         met.add(getProductNote(product)?.label ?? "");

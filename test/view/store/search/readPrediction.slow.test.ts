@@ -3,7 +3,7 @@
 
 import { expect, it } from "vitest";
 import { clientId, clientSlotOf, type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
-import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { type Micros, millis, seconds } from "../../../../src/base/units.ts";
 import { stepClient } from "../../../../src/model/client/client.ts";
 import type { ClientRequest } from "../../../../src/model/client/state.ts";
@@ -29,7 +29,7 @@ const request: ClientRequest = { kind: "read", question: { kind: "get", id: "c-1
 
 function pictureOf(run: InlineRun): Frame {
   const extent = { end: run.state.now, lastSequence: 0, branch: 0 };
-  const playback = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, failure: undefined, extent };
+  const playback = { runId: 1, isPlaying: true, playbackRate: 1, actualRate: 1, runError: undefined, extent };
   return buildFrame(run.state, playback);
 }
 
@@ -76,16 +76,16 @@ function canAnswer(run: InlineRun, id: ReplicaId, { clientId }: ClientFrame): bo
 
 /** Faults and settings that the standard fault generator does not produce. */
 function randomExtraFault(rng: RngState): Command {
-  const id = replicaId(1 + nextBelow(rng, 5));
-  const choice = nextBelow(rng, 4);
+  const id = replicaId(1 + randomIntBelow(rng, 5));
+  const choice = randomIntBelow(rng, 4);
   if (choice === 0) return { kind: "pause", replicaId: id };
   if (choice === 1) return { kind: "resume", replicaId: id };
   if (choice === 2) {
-    const offset = millis(nextBelow(rng, 1_000) - 500);
-    return { kind: "clock", replicaId: id, offset, drift: nextBelow(rng, 150) / 100 - 0.5 };
+    const offset = millis(randomIntBelow(rng, 1_000) - 500);
+    return { kind: "clock", replicaId: id, offset, drift: randomIntBelow(rng, 150) / 100 - 0.5 };
   }
-  const readPolicy = POLICIES[nextBelow(rng, POLICIES.length)] ?? "any";
-  return { kind: "setPolicy", readPolicy, stalenessBound: millis(1 + nextBelow(rng, 300)) };
+  const readPolicy = POLICIES[randomIntBelow(rng, POLICIES.length)] ?? "any";
+  return { kind: "setPolicy", readPolicy, stalenessBound: millis(1 + randomIntBelow(rng, 300)) };
 }
 
 const RUNS: readonly (readonly [seed: number, stepping: StepMode])[] = [
@@ -98,7 +98,7 @@ const RUNS: readonly (readonly [seed: number, stepping: StepMode])[] = [
 it.each(RUNS.slice(0, caseCount(4, 1)))(
   "correctly predicts which replica is queried and whether the client waits: seed %i, %s",
   (seed, stepping) => {
-    const rng = rngStream(seed, Stream.faults, 17);
+    const rng = rngStream(seed, StreamKind.faults, 17);
     const seen = new Set<string>();
     let looks = 0;
     const look = (run: InlineRun) => {
@@ -106,12 +106,12 @@ it.each(RUNS.slice(0, caseCount(4, 1)))(
       if (looks % caseCount(1, 10) !== 0) return;
       const frame = pictureOf(run);
       const { readPolicy } = frame.config.cluster;
-      const client = frame.clients[nextBelow(rng, frame.clients.length)];
+      const client = frame.clients[randomIntBelow(rng, frame.clients.length)];
       if (client === undefined) throw new Error("there are clients");
       const sent = reallyAsked(run, client, frame.virtualNow);
       if (sent === undefined) return;
       const said = predictRead(frame, client.clientId);
-      expect(client.readsAt).toBe(sent.to);
+      expect(client.readReplica).toBe(sent.to);
       if (frame.replicas[sent.to - 1]?.refusesConnections === true && said.replicaId !== undefined) {
         expect(canAnswer(run, said.replicaId, client)).toBe(true);
         return;

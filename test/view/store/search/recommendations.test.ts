@@ -230,7 +230,9 @@ describe("the predicted responder", () => {
       replicaId: undefined,
       reason: "c1 asks r1, which is down. After 2 s without an answer, it will try another replica.",
     });
-    const clients = healthyTrio.clients.map((client) => (client.clientId === c1 ? { ...client, readsAt: r2 } : client));
+    const clients = healthyTrio.clients.map((client) =>
+      client.clientId === c1 ? { ...client, readReplica: r2 } : client,
+    );
     expect(predictRead(withPolicy("any", { replicas, clients }), c1)).toMatchObject({
       replicaId: r2,
       reason: "c1 has not heard from r1 recently, so it asks r2, and any replica may answer.",

@@ -341,10 +341,10 @@ describe("the partition panel", () => {
 });
 
 describe("a failure", () => {
-  const failure = { replicaId: r2, at: healthyTrio.virtualNow, seed: 7, message: "term 3 is not above 4", trace: [] };
+  const runError = { replicaId: r2, at: healthyTrio.virtualNow, seed: 7, message: "term 3 is not above 4", trace: [] };
 
   it("names the replica, time and seed, and offers a restart", async () => {
-    const { user, session } = await renderApp({ frame: aFrame({ failure }) });
+    const { user, session } = await renderApp({ frame: aFrame({ runError }) });
     const banner = within(screen.getByRole("alert"));
     expect(banner.getByRole("heading", { name: /Replica r2 failed at simulated time 5.000 s/ })).toBeVisible();
     expect(banner.getByText("term 3 is not above 4")).toBeVisible();

@@ -12,7 +12,7 @@ import {
   featureOfKind,
 } from "../../../../src/model/protocol/config/commandFeatures.ts";
 import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
-import { healingTime } from "../../../../src/model/protocol/config/effectiveConfig.ts";
+import { repairDelayOf } from "../../../../src/model/protocol/config/effectiveConfig.ts";
 import { whyUnsupported } from "../../../../src/model/protocol/config/features.ts";
 import { FEATURES, type Feature } from "../../../../src/model/protocol/config/featureTable.ts";
 import { FAULTS } from "../../../../src/model/protocol/faults/faultTable.ts";
@@ -83,7 +83,7 @@ const inFile =
   (cluster) => {
     const result = read({ ...cluster, ...extend(cluster) });
     if (!result.ok) return result.problem;
-    expect(runScenario(result.value).leftOut).toEqual([]);
+    expect(runScenario(result.value).actionWarnings).toEqual([]);
     return undefined;
   };
 
@@ -141,7 +141,7 @@ const showsRole =
 const healing: Attempt = (cluster) => {
   if (cluster.shards === undefined) {
     const { config } = compile(cluster);
-    expect(healingTime(config)).toBeUndefined();
+    expect(repairDelayOf(config)).toBeUndefined();
     return whyUnsupported("healing", config);
   }
   const actions = [{ at: "1s", do: "crash", machine: "m2" }];

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { type Address, clientId, clientIds, replicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
+import { randomIntBelow, rngStream, StreamKind } from "../../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import { Timeline } from "../../../../src/model/history/checkpointTimeline.ts";
 import { explain } from "../../../../src/model/history/explain.ts";
@@ -39,8 +39,8 @@ function speaksOfLeader(words: string): boolean {
 
 /** A seeded sequence of replica and link faults. */
 function randomFaults(seed: number): readonly TimedCommand[] {
-  const rng = rngStream(seed, Stream.faults, 1);
-  const anyone = () => replicaId(1 + nextBelow(rng, 5));
+  const rng = rngStream(seed, StreamKind.faults, 1);
+  const anyone = () => replicaId(1 + randomIntBelow(rng, 5));
   const kinds: readonly (() => Command)[] = [
     () => ({ kind: "crash", replicaId: anyone() }),
     () => ({ kind: "restart", replicaId: anyone() }),
@@ -49,21 +49,21 @@ function randomFaults(seed: number): readonly TimedCommand[] {
     () => ({ kind: "slow", replicaId: anyone(), factor: 5 }),
     () => ({ kind: "refuseWrites", replicaId: anyone() }),
     () => ({ kind: "acceptWrites", replicaId: anyone() }),
-    () => ({ kind: "clock", replicaId: anyone(), offset: millis(nextBelow(rng, 2_000) - 500), drift: 0 }),
+    () => ({ kind: "clock", replicaId: anyone(), offset: millis(randomIntBelow(rng, 2_000) - 500), drift: 0 }),
     () => ({ kind: "disk", replicaId: anyone(), syncTime: seconds(1), lies: true }),
     () => ({ kind: "corrupt", replicaId: anyone() }),
     () => ({ kind: "promote", replicaId: anyone() }),
     () => ({ kind: "isolate", replicaId: anyone() }),
-    () => ({ kind: "partition", groups: [[anyone(), clientId(1 + nextBelow(rng, 3))]] }),
+    () => ({ kind: "partition", groups: [[anyone(), clientId(1 + randomIntBelow(rng, 3))]] }),
     () => ({ kind: "heal" }),
-    () => ({ kind: "setQuorum", writeQuorum: 1 + nextBelow(rng, 5), readQuorum: 1 + nextBelow(rng, 5) }),
+    () => ({ kind: "setQuorum", writeQuorum: 1 + randomIntBelow(rng, 5), readQuorum: 1 + randomIntBelow(rng, 5) }),
     () => ({ kind: "setLeaderless", settings: { ...DEFAULT_LEADERLESS, tombstoneGrace: millis(300) } }),
     () => ({ kind: "setGameDay", plan: { fault: { kind: "refuseWrites" }, every: millis(500), lasts: millis(200) } }),
-    () => ({ kind: "setCosts", processingCost: ZERO, diskSync: millis(nextBelow(rng, 5)) }),
+    () => ({ kind: "setCosts", processingCost: ZERO, diskSync: millis(randomIntBelow(rng, 5)) }),
   ];
   return Array.from({ length: 30 }, (_, at) => ({
     at: millis(200 + at * 100),
-    command: assertDefined(kinds[nextBelow(rng, kinds.length)], "a command")(),
+    command: assertDefined(kinds[randomIntBelow(rng, kinds.length)], "a command")(),
   }));
 }
 

@@ -5,7 +5,7 @@ import { type Micros, micros } from "../../../../base/units.ts";
 import type { ClientFrame, OperationFrame } from "../../../../model/protocol/requests/clientFrame.ts";
 import type { ClientLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { CLIENT_NAME_WIDTHS, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
 import {
   appendHtml,
@@ -48,7 +48,7 @@ export interface ClientSummary extends Outcome {
  */
 function mainRequest({ last, openWrite }: ClientFrame): OperationFrame | undefined {
   const isWrite = last?.operation === "put" || last?.operation === "delete";
-  const isNewer = isWrite && openWrite !== undefined && (last.endedAt ?? 0) >= openWrite.askedAt;
+  const isNewer = isWrite && openWrite !== undefined && (last.endedAt ?? 0) >= openWrite.startedAt;
   return isNewer ? last : (openWrite ?? last);
 }
 
@@ -78,12 +78,12 @@ export function describeMissedWrite({ last, missedWrite }: ClientFrame): Outcome
 }
 
 function outcome(
-  { outcome: kind, target, askedAt, endedAt }: OperationFrame,
+  { outcome: kind, target, startedAt, endedAt }: OperationFrame,
   redirectedBy: string | undefined,
   timeout: Micros,
 ): Outcome {
-  const targetName = shownName(target);
-  const durationText = endedAt === undefined ? "" : ` in ${formatDuration(micros(Math.max(0, endedAt - askedAt)))}`;
+  const targetName = displayName(target);
+  const durationText = endedAt === undefined ? "" : ` in ${formatDuration(micros(Math.max(0, endedAt - startedAt)))}`;
   switch (kind) {
     case "open":
       if (redirectedBy !== undefined) return { text: `redirected by ${redirectedBy}`, icon: "redirected" };
@@ -162,7 +162,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeStyle(caption, "font-size", label && sizes.textSize > SMALL_TEXT_SIZE ? "var(--text-2)" : "");
     setVisible(name, clientBox.height >= MIN_HEIGHTS.smallName);
     setVisible(openRequests, !isPlainDetail && clientBox.height >= MIN_HEIGHTS.open);
-    writeText(name, hasFullName ? formatClientName(clientId) : shownName(clientId));
+    writeText(name, hasFullName ? formatClientName(clientId) : displayName(clientId));
   };
 
   const draw = ({ client, story: summary, isSelected, isFocusStop, realNow, isSlowMotion }: ClientView) => {

@@ -27,10 +27,10 @@ import {
   undirectedLinkKey,
 } from "../../../layout/stage/stageLayout.ts";
 import { convertToStageUnits, type StageScope, type StageSize } from "../../../layout/stage/stageSizes.ts";
-import { shownName } from "../../../names/shownNames.ts";
-import type { StoryTrace } from "../../../narration/selectStory.ts";
+import { displayName } from "../../../names/shownNames.ts";
+import type { StageMarks } from "../../../narration/selectStory.ts";
 import { filterVoters, isVotingMember, withCurrentMembers } from "../../../store/membership/membershipView.ts";
-import type { Withheld } from "../../../store/search/indexState.ts";
+import type { HiddenSpoiler } from "../../../store/search/indexState.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
 import type { createControllerFigure } from "./controllerFigure.ts";
 import type { ControllerAlias } from "./controllerText.ts";
@@ -58,12 +58,12 @@ export interface StageUiState extends MessageUiState {
   /** True while the narration refers to the logs, whose cells then show their terms. */
   readonly readsLogs: boolean;
   /** Past events that the narration still mentions, such as a healed partition. */
-  readonly trace?: StoryTrace | undefined;
+  readonly trace?: StageMarks | undefined;
   readonly reservedPlaces?: ReservedPlaces | undefined;
   readonly controllerAlias?: ControllerAlias | undefined;
   readonly drag?: ReplicaDrag | undefined;
   /** What the index indicators must not reveal. */
-  readonly withheld?: Withheld;
+  readonly withheld?: HiddenSpoiler;
 }
 
 /** The roving tab stop of each group: a replica id, a link key and a client id. */
@@ -382,7 +382,7 @@ function linksShowingRate(links: readonly DrawnLink[], leader: ReplicaId | undef
 
 function redirectorOf(flights: readonly MessageFrame[], client: Address): string | undefined {
   const redirect = flights.find((flight) => flight.shape === "redirect" && flight.to === client);
-  return redirect === undefined || isClient(redirect.from) ? undefined : shownName(redirect.from);
+  return redirect === undefined || isClient(redirect.from) ? undefined : displayName(redirect.from);
 }
 
 /** Keeps each tab stop in `previous` that is still on the stage, and otherwise uses the first element of its group. */

@@ -6,7 +6,7 @@ import type { Frame } from "../../../../model/protocol/frame.ts";
 import { centreOf } from "../../../layout/geometry.ts";
 import type { ControllerBox } from "../../../layout/stage/stageInput.ts";
 import type { ReplicaLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import {
   findMemberRoleBeside,
   getRoleLabels,
@@ -39,8 +39,8 @@ export function createMemberRow(parent: Element) {
     () => createRowEntry(parent),
   );
   let placedKey = "";
-  return (group: ControllerGroupView | undefined, { width, rows }: ControllerBox, isSharded: boolean) => {
-    const members = rows === 1 ? [] : (group?.members ?? []);
+  return (group: ControllerGroupView | undefined, { width, rowCount }: ControllerBox, isSharded: boolean) => {
+    const members = rowCount === 1 ? [] : (group?.members ?? []);
     const addresses = members.map(({ address }) => address);
     if (placedKey !== `${addresses}`)
       entries.placeAll(addresses, ({ element }, address) => writeStyle(element, "order", `${address}`));
@@ -71,8 +71,8 @@ export function createMemberBadges(parent: Element) {
   return (frame: Frame, layout: StageLayout, box: ControllerBox | undefined) => {
     const targetLayout = (frame.metadata ?? (frame.controller?.group && box)) && layout;
     if (targetLayout !== placedLayout)
-      badges.placeAll(targetLayout?.replicas ?? [], ({ element }, { x, y, ownSizes }) => {
-        const { discRadius, outerRadius } = ownSizes ?? layout.sizes;
+      badges.placeAll(targetLayout?.replicas ?? [], ({ element }, { x, y, offRingSizes }) => {
+        const { discRadius, outerRadius } = offRingSizes ?? layout.sizes;
         const target = box === undefined ? { x: x + 1, y: y - 1 } : centreOf(box);
         const size = Math.round(Math.max(16, 0.55 * discRadius));
         const fraction = (outerRadius + size / 4) / Math.hypot(target.x - x, target.y - y);
@@ -90,7 +90,7 @@ export function createMemberBadges(parent: Element) {
       setVisible(badge.element, role !== undefined);
       if (role === undefined) continue;
       badge.drawMark(role);
-      writeAttribute(badge.element, "aria-label", `${shownName(replicaId)}’s machine: ${getRoleLabels(frame)[role]}`);
+      writeAttribute(badge.element, "aria-label", `${displayName(replicaId)}’s machine: ${getRoleLabels(frame)[role]}`);
     }
   };
 }

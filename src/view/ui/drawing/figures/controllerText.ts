@@ -7,7 +7,7 @@ import { conditionOf } from "../../../../model/protocol/controller/controllerMem
 import { countUnitedMembers } from "../../../../model/protocol/controller/controllerPrediction.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
 import type { ControllerBox } from "../../../layout/stage/stageInput.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { CONDITION_LABELS, describeMembers } from "../../../store/controller/controllerStatusText.ts";
 import { formatNames } from "../../../store/format.ts";
 
@@ -16,7 +16,7 @@ export function formatReplicaRanges(replicas: readonly ReplicaId[]): string {
   const runs: string[][] = [];
   for (const id of replicas.toSorted((a, b) => a - b)) {
     if (replicas.length <= 3 || !replicas.some((other) => other === id - 1)) runs.push([]);
-    runs.at(-1)?.push(shownName(id));
+    runs.at(-1)?.push(displayName(id));
   }
   return runs.flatMap((run) => (run.length < 3 ? run : `${run[0]}–${run.at(-1)}`)).join(", ") || "none";
 }
@@ -50,12 +50,12 @@ export function isColocated({ group }: Pick<ControllerFrame, "group">): boolean 
 export function buildControllerLines(
   controller: ControllerFrame,
   alias: ControllerAlias | undefined,
-  { rows, isLarge }: Pick<ControllerBox, "rows" | "isLarge">,
+  { rowCount, isLarge }: Pick<ControllerBox, "rowCount" | "isLarge">,
   now: Micros,
 ): Readonly<Record<(typeof CONTROLLER_LINES)[number], string>> {
   const { status, assignment, down } = controller;
   const condition = conditionOf(controller);
-  if (rows === 1)
+  if (rowCount === 1)
     return {
       name: condition === "up" ? "controller" : CONDITION_LABELS[condition],
       alias: "",
@@ -63,7 +63,7 @@ export function buildControllerLines(
       inSync: "",
       down: "",
     };
-  const hasSpareRow = down.length === 0 || rows === CONTROLLER_LINES.length;
+  const hasSpareRow = down.length === 0 || rowCount === CONTROLLER_LINES.length;
   const name = status === "up" ? "controller" : `controller ${status}`;
   const noLeaderText = describeVacancy(controller, now);
   const locationNote = isColocated(controller) ? "not a machine" : "";
@@ -72,7 +72,7 @@ export function buildControllerLines(
     alias: hasSpareRow
       ? (noLeaderText ?? (alias ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : locationNote))
       : "",
-    leader: `leader ${shownName(assignment.leader)}, term ${assignment.term}`,
+    leader: `leader ${displayName(assignment.leader)}, term ${assignment.term}`,
     inSync: `in sync: ${formatReplicaRanges(assignment.inSync)}`,
     down: down.length === 0 ? "" : `${isLarge ? "declared " : ""}down: ${formatReplicaRanges(down)}`,
   };
@@ -85,7 +85,7 @@ export function describeController(controller: ControllerFrame, alias?: Controll
     alias === undefined ? "controller" : `controller (${alias.database}: ${alias.name})`,
     CONDITION_LABELS[conditionOf(controller)],
     ...(group === undefined ? [] : [describeMembers(group, isSharded)]),
-    `appointed ${shownName(assignment.leader)} in term ${assignment.term}`,
+    `appointed ${displayName(assignment.leader)} in term ${assignment.term}`,
     `in sync: ${formatNames(assignment.inSync) || "none"}`,
     ...(down.length === 0 ? [] : [`declared down: ${formatNames(down)}`]),
   ].join(", ");
@@ -114,7 +114,7 @@ export function describeCountdown(
     elapsedMs === totalMs ? totalSteps : clampBetween(0, Math.round(elapsedMs / stepMs), totalSteps - 1);
   const format = (steps: number) => ((steps * stepMs) / unitMs).toFixed(stepMs === unitMs ? 0 : 1);
   const fraction = totalMs > 0 ? elapsedMs / totalMs : 1;
-  const subject = otherCount === 0 ? shownName(replicaId) : `${shownName(replicaId)} +${otherCount}`;
+  const subject = otherCount === 0 ? displayName(replicaId) : `${displayName(replicaId)} +${otherCount}`;
   const progress = { time: `${format(elapsedSteps)} of ${format(totalSteps)} ${unit}`, fraction };
   const remaining = { time: `in ${format(totalSteps - elapsedSteps)} ${unit}`, fraction: 1 - fraction };
   switch (kind) {

@@ -4,7 +4,7 @@ import { isReplica } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import { isMajorityOf, voterSetsOf } from "../../../../model/protocol/membership/membership.ts";
 import { isInFlight } from "../../../layout/network/messagePositions.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { membersKnownTo } from "../../../store/membership/membershipView.ts";
 
 const ORDINALS = ["first", "second", "third", "fourth", "fifth"];
@@ -25,5 +25,5 @@ export function decidingVoteCaption(frame: Frame): { readonly flightId: number; 
   const [first] = frame.flights.filter(isDecidingVote).sort((a, b) => a.deliverAt - b.deliverAt);
   if (first === undefined) return undefined;
   const voteCount = candidateOf(first)?.status.votes.length ?? 0;
-  return { flightId: first.id, text: `${shownName(first.from)} casts the ${ORDINALS[voteCount] ?? "last"} vote` };
+  return { flightId: first.id, text: `${displayName(first.from)} casts the ${ORDINALS[voteCount] ?? "last"} vote` };
 }

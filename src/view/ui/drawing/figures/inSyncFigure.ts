@@ -4,7 +4,7 @@ import type { InSyncLabel, InSyncOutline } from "../../../layout/controller/cont
 import { centreOf } from "../../../layout/geometry.ts";
 import { appendHtml, appendSvg, writeBox, writeText } from "./domUpdates.ts";
 
-const LABELS: Readonly<Record<InSyncLabel["wording"], string>> = {
+const LABELS: Readonly<Record<InSyncLabel["labelLength"], string>> = {
   sentence: "in-sync set: a write waits for all of these",
   name: "in-sync set",
   short: "in sync",
@@ -21,8 +21,8 @@ export function createInSyncFigure(drawing: Element, labels: Element) {
         d: `M${area.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}Z`,
       });
     for (const label of outline?.labels ?? []) {
-      const name = appendHtml(names, "span", "stage-label stage-in-sync-name", { "data-wording": label.wording });
-      writeText(name, LABELS[label.wording]);
+      const name = appendHtml(names, "span", "stage-label stage-in-sync-name", { "data-wording": label.labelLength });
+      writeText(name, LABELS[label.labelLength]);
       writeBox(name, centreOf(label));
     }
   };

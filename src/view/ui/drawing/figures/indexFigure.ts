@@ -28,11 +28,11 @@ export function createIndexFigure(parent: Element) {
     setVisible(element, state !== undefined);
     if (state === undefined) return;
     writeAttribute(element, "data-state", state.kind);
-    writeAttribute(element, "data-withheld", state.share === undefined ? "" : undefined);
-    writeStyle(fill, "width", `${Math.round(200 * (state.share ?? 1)) / 2}%`);
-    writeText(stored, `${state.stored},`);
-    writeText(searchable, state.searchable);
-    writeText(brief, isNarrow ? state.word : state.brief);
+    writeAttribute(element, "data-withheld", state.progress === undefined ? "" : undefined);
+    writeStyle(fill, "width", `${Math.round(200 * (state.progress ?? 1)) / 2}%`);
+    writeText(stored, `${state.storedText},`);
+    writeText(searchable, state.searchableText);
+    writeText(brief, isNarrow ? state.shortestText : state.shortText);
   };
 
   return { draw, remove: () => element.remove() };

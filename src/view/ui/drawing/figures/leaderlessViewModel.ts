@@ -9,7 +9,7 @@ import type { FollowedItem } from "../../../../model/protocol/following/followed
 import type { Frame, WrittenItem } from "../../../../model/protocol/frame.ts";
 import { leaderlessThreshold } from "../../../../model/protocol/replication/quorumRules.ts";
 import type { ItemStatus, LeaderlessFrame, ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { findMemberRoleBeside } from "../../../store/controller/controllerStatusText.ts";
 import { formatCount, formatNames } from "../../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
@@ -83,7 +83,7 @@ export function buildLeaderlessContext(frame: Frame): LeaderlessContext {
   const waitingClients = new Map<ReplicaId, string>();
   for (const { clientId, last } of frame.clients) {
     if (last?.outcome === "open" && (last.operation === "get" || last.operation === "search"))
-      waitingClients.set(last.target, shownName(clientId));
+      waitingClients.set(last.target, displayName(clientId));
   }
   return {
     frame,
@@ -172,7 +172,7 @@ export function buildLeaderlessViewModel(
   context: LeaderlessContext,
 ): LeaderlessViewModel {
   const { replicaId, alive } = replica;
-  const name = shownName(replicaId);
+  const name = displayName(replicaId);
   const { writtenItems, replicaCount, cluster } = context;
   const ownWrite = newestOf(
     writtenItems.filter(
@@ -224,7 +224,7 @@ function lastTaskOf(replicaId: ReplicaId, ownWrite: WrittenItem | undefined, con
 
 /** Names the recipients of hints, or counts them if there are more than two: "for r4", "for 3 replicas". */
 function receiversOf({ hints }: LeaderlessFrame): string {
-  const receivers = hints.filter(({ count: hintCount }) => hintCount > 0).map(({ to }) => shownName(to));
+  const receivers = hints.filter(({ count: hintCount }) => hintCount > 0).map(({ to }) => displayName(to));
   return `for ${receivers.length > 2 ? `${receivers.length} replicas` : receivers.join(", ")}`;
 }
 
@@ -273,8 +273,8 @@ function accessibleName(
     parts.push(
       `coordinated the write of ${ownWrite.id}, now on ${ownWrite.replicaCount} of ${context.replicaCount} replicas`,
     );
-  const conflicts = itemStatuses.filter((status) => status === "conflict").length;
-  if (conflicts > 0) parts.push(`has conflicting versions of ${plural(conflicts, "item")}`);
+  const conflictCount = itemStatuses.filter((status) => status === "conflict").length;
+  if (conflictCount > 0) parts.push(`has conflicting versions of ${plural(conflictCount, "item")}`);
   if (model.hints !== undefined) {
     const receivers = hints.filter(({ count: hintCount }) => hintCount > 0).map(({ to }) => to);
     parts.push(`holds ${plural(model.hints.count, "hint")} for ${formatNames(receivers)}`);

@@ -16,7 +16,7 @@ import {
   linkStyle,
 } from "../../../layout/network/linkState.ts";
 import { trafficWidth } from "../../../layout/network/trafficEstimator.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatLatency } from "../../../store/format.ts";
 import {
   appendHtml,
@@ -65,7 +65,7 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     arrow: appendSvg(element, "path", "faint", { "stroke-width": 2 }),
   };
   const label = appendHtml(labels, "span", "stage-label stage-link-label muted strong", { hidden: "", ...attributes });
-  const [fromName, toName] = [shownName(from), shownName(to)];
+  const [fromName, toName] = [displayName(from), displayName(to)];
   let layout: LinkLayout | undefined;
   let distance = "";
   let drawnKey = "";

@@ -77,13 +77,13 @@ export function createLogFigure(parent: Element) {
     }
     let openedCount = 0;
     for (const [index, cell] of cells.entries()) {
-      const { term = 0, isDoomed = false, voters } = view.cells[index] ?? {};
+      const { term = 0, isDoomed = false, voterCount } = view.cells[index] ?? {};
       drawCell(cell, view, index, cellLayout.cellWidth, sizes);
       const hasDigit =
-        voters === undefined ? term !== openedCount && sizes.showsCellDigits : sizes.cellWidth >= MIN_DIGIT_WIDTH;
+        voterCount === undefined ? term !== openedCount && sizes.showsCellDigits : sizes.cellWidth >= MIN_DIGIT_WIDTH;
       setVisible(cell.digit, term > 0 && hasDigit && !isDoomed);
-      writeText(cell.digit, String(voters ?? term));
-      if (term > 0 && voters === undefined) openedCount = term;
+      writeText(cell.digit, String(voterCount ?? term));
+      if (term > 0 && voterCount === undefined) openedCount = term;
     }
     drawMarks(view, cellLayout, sizes, marks);
     // If indices are omitted, some cells stay while others change, so the drawing does not move as a whole.
@@ -118,9 +118,9 @@ function isSameList(a: readonly number[], b: readonly number[]): boolean {
 
 /** True if the logs have the same entries and positions. Their colours are not compared. */
 function isSameLog(a: LogFigureView, b: LogFigureView): boolean {
-  const isSameCell = ({ term, isDoomed, voters }: LogCell, position: number) => {
+  const isSameCell = ({ term, isDoomed, voterCount }: LogCell, position: number) => {
     const cell = b.cells[position];
-    return cell?.term === term && cell.isDoomed === isDoomed && cell.voters === voters;
+    return cell?.term === term && cell.isDoomed === isDoomed && cell.voterCount === voterCount;
   };
   return (
     a.commitIndex === b.commitIndex &&
@@ -166,10 +166,10 @@ function drawCell(
   width: number,
   { detail, showsCellDigits, scope }: StageSizes,
 ): void {
-  const { term = 0, isDoomed = false, voters } = view.cells[position] ?? {};
+  const { term = 0, isDoomed = false, voterCount } = view.cells[position] ?? {};
   const isPlainDetail = detail === "plain";
-  writeAttribute(cell.box, "rx", voters === undefined ? undefined : width);
-  writeAttribute(cell.group, "data-members", voters === undefined ? undefined : "");
+  writeAttribute(cell.box, "rx", voterCount === undefined ? undefined : width);
+  writeAttribute(cell.group, "data-members", voterCount === undefined ? undefined : "");
   const isCommitted = (view.indices[position] ?? 0) <= view.commitIndex;
   const existsElsewhere = (view.terms[position] ?? 0) > 0;
   const emptyState =

@@ -23,7 +23,7 @@ function fault(
   return isActive ? [{ kind, label, spokenText }] : [];
 }
 
-type WithoutBadge = "clockDrift" | "clockSince" | "distance" | "lacksMetadata" | "isStarting" | "excluded";
+type WithoutBadge = "clockDrift" | "clockSince" | "extraLatency" | "lacksMetadata" | "isStarting" | "excluded";
 type DiskBadge = "quarantined" | "lies" | "damaged";
 
 /** All faults of a replica, the most important first. */

@@ -229,10 +229,10 @@ export class MessageCanvas {
       const left = Math.round(position.x * resolution) - sprite.centre.x;
       context.drawImage(sprite.image, left, Math.round(position.y * resolution) - sprite.centre.y);
     }
-    if (flight.entries <= countLabelThreshold(flight.shape)) return;
+    if (flight.entryCount <= countLabelThreshold(flight.shape)) return;
     context.setTransform(resolution, 0, 0, resolution, 0, 0);
     context.textAlign = "center";
-    drawLabel(context, `×${flight.entries}`, position.x, position.y - 17, palette);
+    drawLabel(context, `×${flight.entryCount}`, position.x, position.y - 17, palette);
     context.setTransform(1, 0, 0, 1, 0, 0);
   }
 

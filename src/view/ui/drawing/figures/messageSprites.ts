@@ -36,7 +36,9 @@ interface MessageSprite {
 
 /** Distance in CSS pixels from the centre of a message to the start of its tail. */
 export function messageRadius(flight: MessageFrame, scale: number): number {
-  return (flight.shape === "entries" ? entriesHalfWidth(flight.entries) : MESSAGE_GLYPHS[flight.shape].radius) * scale;
+  return (
+    (flight.shape === "entries" ? entriesHalfWidth(flight.entryCount) : MESSAGE_GLYPHS[flight.shape].radius) * scale
+  );
 }
 
 export interface ColouredMessage {
@@ -52,7 +54,7 @@ const SHAPE_NUMBERS = new Map(Object.keys(MESSAGE_GLYPHS).map((shape, number) =>
 
 /** Packs what distinguishes two sprites into a number, which is much faster to look up than a string. */
 function spriteKey({ flight, hue }: ColouredMessage, headingStep: number, hasTail: boolean): number {
-  const squares = flight.shape === "entries" ? Math.min(flight.entries, MAX_ENTRY_SQUARES) : 0;
+  const squares = flight.shape === "entries" ? Math.min(flight.entryCount, MAX_ENTRY_SQUARES) : 0;
   const shape = (hue * SHAPE_NUMBERS.size + (SHAPE_NUMBERS.get(flight.shape) ?? 0)) * (MAX_ENTRY_SQUARES + 1) + squares;
   return (shape * (HEADING_STEPS + 1) + headingStep + HEADING_STEPS / 2) * 2 + Number(hasTail);
 }
@@ -141,7 +143,7 @@ function drawShape(
   context.save();
   context.scale(scale, scale);
   if (figure.rotates) context.rotate(angle);
-  for (const { d, paint } of flight.shape === "entries" ? entryParts(flight.entries) : figure.parts) {
+  for (const { d, paint } of flight.shape === "entries" ? entryParts(flight.entryCount) : figure.parts) {
     if (paint === "solid" || paint === "paper") {
       context.fillStyle = fills[paint];
       context.fill(canvasPath(d));

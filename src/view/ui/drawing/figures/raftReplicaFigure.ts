@@ -25,7 +25,8 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   let placement: Placement | undefined;
 
   const applyLayout = (replica: ReplicaLayout, sizes: StageSizes, allReplicas: readonly ReplicaLayout[]) => {
-    const namesFollower = allReplicas.filter(({ ownSizes }) => ownSizes === undefined).length <= SMALL_CLUSTER_SIZE;
+    const namesFollower =
+      allReplicas.filter(({ offRingSizes }) => offRingSizes === undefined).length <= SMALL_CLUSTER_SIZE;
     placement = { replica, sizes, namesFollower };
     body.applyLayout(replica, sizes);
     card.applyLayout(replica.card, sizes, replica.lossNote);

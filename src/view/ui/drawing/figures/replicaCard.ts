@@ -42,13 +42,13 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   const row = createTextLine(detailsElement, "stage-row");
 
   const applyLayout = (
-    { owner, side, align, expandedBox, ...box }: CardPlacement,
+    { replica, side, align, expandedBox, ...box }: CardPlacement,
     sizes: StageSizes,
     lossNote?: Box,
   ) => {
     const { detail, visibleParts, isTerse, backlogLines, textSize, cellWidth, cellHeight } = sizes;
     // All places in a replica are measured from its centre.
-    writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
+    writeBox(element, { ...box, x: box.x - replica.x, y: box.y - replica.y });
     const lowerBox = detail === "short" ? expandedBox : lossNote;
     writeBox(detailsElement, lowerBox ? { x: lowerBox.x - box.x, y: lowerBox.y - box.y, width: lowerBox.width } : {});
     writeAttributes(element, {

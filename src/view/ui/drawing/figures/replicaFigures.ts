@@ -4,7 +4,7 @@ import { assertDefined } from "../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
-import type { Withheld } from "../../../store/search/indexState.ts";
+import type { HiddenSpoiler } from "../../../store/search/indexState.ts";
 import { FigureSet } from "./figureSet.ts";
 import type { createLeaderlessFigure } from "./leaderlessFigure.ts";
 import { createRaftReplicaFigure } from "./raftReplicaFigure.ts";
@@ -35,7 +35,7 @@ export class ReplicaFigures {
     this.#peers = new FigureSet(idOf, ({ replicaId }) => this.#requireLeaderless().createFigure(parent, replicaId));
   }
 
-  draw(frame: Frame, layout: StageLayout, uiStateOf: UiStateOf, withheld: Withheld): void {
+  draw(frame: Frame, layout: StageLayout, uiStateOf: UiStateOf, withheld: HiddenSpoiler): void {
     const hasPeers = frame.recentWrites !== undefined;
     // The indicators of the previous layout may have to be hidden.
     const drawsIndexes = layout.sizes.showsIndex || this.#layout?.sizes.showsIndex === true;
@@ -44,10 +44,10 @@ export class ReplicaFigures {
       this.#hasPeers = hasPeers;
       const { replicas, sizes } = layout;
       this.#followers.placeAll(hasPeers ? [] : replicas, (figure, replica) =>
-        figure.applyLayout(replica, replica.ownSizes ?? sizes, replicas),
+        figure.applyLayout(replica, replica.offRingSizes ?? sizes, replicas),
       );
       this.#peers.placeAll(hasPeers ? replicas : [], (figure, replica) =>
-        figure.applyLayout(replica, replica.ownSizes ?? sizes),
+        figure.applyLayout(replica, replica.offRingSizes ?? sizes),
       );
     }
     const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, uiStateOf) : uiStateOf;
@@ -56,7 +56,7 @@ export class ReplicaFigures {
   }
 
   /** Draws the index indicators, and returns `uiStateOf` with their texts added. */
-  #drawIndexes(frame: Frame, layout: StageLayout, withheld: Withheld, uiStateOf: UiStateOf): UiStateOf {
+  #drawIndexes(frame: Frame, layout: StageLayout, withheld: HiddenSpoiler, uiStateOf: UiStateOf): UiStateOf {
     const indicator = this.#indicator;
     if (indicator === undefined) return uiStateOf;
     const texts = new Map<ReplicaId, string>();

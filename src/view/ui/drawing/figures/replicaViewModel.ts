@@ -8,7 +8,7 @@ import type { ReplicaId } from "../../../../base/ids.ts";
 import { micros, seconds } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/replication/logGapText.ts";
 import { formatCount, formatNames } from "../../../store/format.ts";
 import { classifyLosses, type LossSplit } from "../../../store/writes/lostWrites.ts";
@@ -114,7 +114,7 @@ export function buildClusterContext(frame: Frame): ClusterContext {
   const leaders = leadersIn(frame);
   return {
     highestTerm: leaders[0]?.status.currentTerm ?? 0,
-    leader: leaders[0] && shownName(leaders[0].replicaId),
+    leader: leaders[0] && displayName(leaders[0].replicaId),
     leaderLag: leaders[0]?.lag ?? 0,
     losses: classifyLosses(frame),
     progress: leaders.flatMap(({ status }) => status.progress),
@@ -158,7 +158,7 @@ export function buildReplicaViewModel(
   const [weakestTally] = rows.toSorted((a, b) => a.responding - a.needed - (b.responding - b.needed));
   const votes = weakestTally && { held: weakestTally.responding, needed: weakestTally.needed };
   const model = {
-    name: shownName(replica.replicaId),
+    name: displayName(replica.replicaId),
     shape,
     term: status.currentTerm,
     hue: cluster.hues(status.currentTerm),
@@ -204,10 +204,10 @@ function describeRole({ alive, status }: ReplicaFrame, cluster: ClusterContext):
     case "peer":
       return "replica";
     case "follower":
-      if (status.leaderId !== undefined) return `follower of ${shownName(status.leaderId)}`;
+      if (status.leaderId !== undefined) return `follower of ${displayName(status.leaderId)}`;
       return status.votedFor === undefined || cluster.frame.controller
         ? "follower, no leader"
-        : `follower, voted for ${shownName(status.votedFor)}`;
+        : `follower, voted for ${displayName(status.votedFor)}`;
   }
 }
 

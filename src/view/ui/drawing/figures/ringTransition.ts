@@ -3,7 +3,7 @@
  * messages reappear afterwards. The new layout applies at once; only CSS transforms are animated.
  */
 
-import { withDistances } from "../../../layout/network/replicaDistances.ts";
+import { withExtraLatencies } from "../../../layout/network/replicaDistances.ts";
 import { computeFullLayout } from "../../../layout/stage/fullLayout.ts";
 import { findProjectorGrowth } from "../../../layout/stage/projectorGrowth.ts";
 import { nonVotersKey, type StageInput } from "../../../layout/stage/stageInput.ts";
@@ -36,7 +36,7 @@ class RingTransition {
 
   /** Call before applying the new layout. Nothing is animated unless `isAnimated` is set. */
   prepare(input: StageInput, isAnimated: boolean): void {
-    const distanceKeys = input.distantReplicas?.map(({ replicaId, step }) => `${replicaId}:${step}`);
+    const distanceKeys = input.distantReplicas?.map(({ replicaId, latencyStep }) => `${replicaId}:${latencyStep}`);
     const members = `${input.ring} ${nonVotersKey(input)} ${input.dragged === undefined ? distanceKeys : "held"}`;
     const isChanged = members !== this.#members;
     this.#members = members;
@@ -96,7 +96,7 @@ class RingTransition {
  */
 export const LAZY_STAGE_FEATURES = {
   computeFullLayout,
-  withDistances,
+  withDistances: withExtraLatencies,
   findProjectorGrowth,
   RingMovement: RingTransition,
   createQuorumArcFigure,

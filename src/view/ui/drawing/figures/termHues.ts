@@ -43,15 +43,15 @@ export function stableTermHues(leaderships: readonly LeadershipTerm[]): TermHues
   const chooseHue = (term: number, earlierCount: number): number => {
     const recent = ledTerms.slice(Math.max(0, earlierCount - RECENT_TERMS_TO_AVOID), earlierCount);
     const takenHues = recent.map((ledTerm) => hues.get(ledTerm.term) ?? 0);
-    const previous = recent.at(-1);
-    const previousHue = takenHues.at(-1) ?? 0;
-    for (const logTerm of previous?.logEndTerms ?? []) if (logTerm < term) takenHues.push(hues.get(logTerm) ?? 0);
+    const last = recent.at(-1);
+    const lastHue = takenHues.at(-1) ?? 0;
+    for (const logTerm of last?.logEndTerms ?? []) if (logTerm < term) takenHues.push(hues.get(logTerm) ?? 0);
     const defaultHue = nextFreeHue(defaultTermHue(term), takenHues);
-    if (previous === undefined || term > LAST_ALTERNATING_TERM) return defaultHue;
+    if (last === undefined || term > LAST_ALTERNATING_TERM) return defaultHue;
     const contrastingHues = [1, 3, 5]
-      .map((step) => defaultTermHue(previousHue + step))
+      .map((step) => defaultTermHue(lastHue + step))
       .filter((hue) => !takenHues.includes(hue));
-    return contrastingHues[(term - previous.term - 1) % contrastingHues.length] ?? defaultHue;
+    return contrastingHues[(term - last.term - 1) % contrastingHues.length] ?? defaultHue;
   };
   for (const [index, { term }] of ledTerms.entries()) hues.set(term, chooseHue(term, index));
   return (term) =>

@@ -24,10 +24,10 @@ function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
   );
   return {
     drawCopies: ({ followedItem }) => {
-      const placedCopies = layout.replicas.flatMap(({ replicaId, ownSizes }): readonly PlacedCopy[] => {
+      const placedCopies = layout.replicas.flatMap(({ replicaId, offRingSizes }): readonly PlacedCopy[] => {
         const copy = followedItem?.copies.find((candidate) => candidate.replicaId === replicaId);
         const card = nodes.querySelector(`[data-replica="${replicaId}"] > .stage-card`);
-        const space = (ownSizes ?? layout.sizes).copySpace;
+        const space = (offRingSizes ?? layout.sizes).copySpace;
         return copy && card && space ? [{ copy, card, space }] : [];
       });
       copyLabels.placeAll(placedCopies, () => undefined);

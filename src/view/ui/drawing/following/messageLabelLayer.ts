@@ -3,7 +3,7 @@ import type { ItemMessage, MessageRole } from "../../../../model/protocol/follow
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import { type Box, inflateBox } from "../../../layout/geometry.ts";
 import { linkPathLength } from "../../../layout/network/linkPaths.ts";
-import { withBoxes } from "../../../layout/stage/freeSpace.ts";
+import { addObstacles } from "../../../layout/stage/freeSpace.ts";
 import { type ClientLayout, STATUS_ICON_OVERHANG, type StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { formatMessageLabel } from "../../../narration/following/versionText.ts";
 import { chooseLabelled, sortByInterest } from "../../../narration/inspection/messagePriority.ts";
@@ -65,7 +65,7 @@ function listMessages(
   const { followedItem, flights, virtualNow, config } = frame;
   const isCompact = layout.sizes.copySpace?.isCompact ?? true;
   const textSize = Math.max(layout.sizes.textSize, isCompact ? 0 : MIN_ROOMY_TEXT_SIZE);
-  const obstacles = withBoxes({ ...layout.obstacles, partitionLines: [] }, [
+  const obstacles = addObstacles({ ...layout.obstacles, partitionLines: [] }, [
     ...overlays,
     ...layout.clients.map(locateStatusIcon),
   ]);

@@ -3,7 +3,7 @@
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
 import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { formatCoordinator, type LaneValues, type ScreenReaderPhrases } from "./laneValues.ts";
@@ -31,7 +31,7 @@ export const AXIS_KINDS: Readonly<Record<ClusterKind, AxisKind>> = {
     bandText: ({ term }) => term,
     bandReplicaOf: ({ leaderships }) => leaderships[0]?.replicaId,
     describeBand: ({ leaderships }) =>
-      leaderships.map((span) => `${shownName(span.replicaId)} is leader in term ${span.term}`).join(", ") ||
+      leaderships.map((span) => `${displayName(span.replicaId)} is leader in term ${span.term}`).join(", ") ||
       "no leader",
     queueName: "queue",
     keepsWrites: false,

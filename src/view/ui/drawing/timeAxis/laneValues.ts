@@ -14,7 +14,7 @@ import {
 import { type LeaderInterval, leaderIntervalAt } from "../../../layout/timeline/leaderIntervals.ts";
 import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
 import { bucketAt, type WriteBucket } from "../../../layout/timeline/writeBuckets.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatPercent } from "../../../store/format.ts";
 import type { LaneSeries, ReplicaSummary } from "../../../store/runState.ts";
 
@@ -193,7 +193,7 @@ export function formatLaneValues(values: LaneValues): Readonly<Record<LaneName, 
     const value = laneValue === undefined ? "–" : FORMATTERS[lane](laneValue.value);
     return replicaName === undefined
       ? { value }
-      : { value, replicaName: lane === "kept" ? `for ${shownName(replicaName)}` : shownName(replicaName) };
+      : { value, replicaName: lane === "kept" ? `for ${displayName(replicaName)}` : displayName(replicaName) };
   };
   return {
     lag: replicaLaneText("lag"),
@@ -218,13 +218,13 @@ export function formatValueWithReplica({ value, replicaName }: LaneText): string
 
 /** Name of the replica that accepted a write, such as "r2"; a dash when it is unknown. */
 export function formatCoordinator(write: WriteSample | undefined): string {
-  return write?.writer === undefined ? "–" : shownName(write.writer);
+  return write?.writer === undefined ? "–" : displayName(write.writer);
 }
 
 /** The values of every replica in one lane, such as "r1 0 ms · r2 12 ms · r3 –". */
 export function formatAllReplicas({ rows }: LaneValues, lane: keyof ReplicaRows): string {
   const text = (value: number, slot: number) =>
-    `${shownName(replicaId(slot + 1))} ${Number.isNaN(value) ? "–" : FORMATTERS[lane](value)}`;
+    `${displayName(replicaId(slot + 1))} ${Number.isNaN(value) ? "–" : FORMATTERS[lane](value)}`;
   const isPresent = (_: string, slot: number) => !Number.isNaN(rows.lag[slot] ?? Number.NaN);
   return rows[lane].map(text).filter(isPresent).join(" · ");
 }

@@ -21,7 +21,7 @@ export interface OutageBar extends Pick<TimelineOutage, "from" | "to" | "figure"
   readonly isJoined?: true;
 }
 
-export interface OutageBars extends Pick<OutageHistory, "omitted" | "knownUntil"> {
+export interface OutageBars extends Pick<OutageHistory, "omittedCount" | "knownUntil"> {
   readonly overall: readonly OutageBar[];
   readonly byShard: readonly (readonly OutageBar[])[];
 }

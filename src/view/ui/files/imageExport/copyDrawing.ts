@@ -37,9 +37,9 @@ function readAttributes(
     if (name in attributes || value !== parent?.getPropertyValue(name))
       attributes[name] = toPortableColour(value).replace(/calc\((-?[\d.]+px)\)/g, "$1");
   }
-  for (const [name, unset] of Object.entries(NON_INHERITED_DEFAULTS)) {
+  for (const [name, defaultValue] of Object.entries(NON_INHERITED_DEFAULTS)) {
     const value = style.getPropertyValue(name);
-    if (value !== unset && value !== "") attributes[name] = value;
+    if (value !== defaultValue && value !== "") attributes[name] = value;
   }
   if (original instanceof SVGSVGElement) attributes.overflow = style.overflowX === "visible" ? "visible" : "hidden";
   return attributes;
@@ -47,10 +47,12 @@ function readAttributes(
 
 /** CSS transforms have origins and units that an attribute lacks, so this measures their result. */
 function measureTransform(original: Element): string | undefined {
-  const [ownMatrix, outer] = [original, original.parentElement].map((element) =>
+  const [ownMatrix, parentMatrix] = [original, original.parentElement].map((element) =>
     element instanceof SVGGraphicsElement ? element.getScreenCTM() : null,
   );
-  return ownMatrix && outer ? formatMatrix(DOMMatrix.fromMatrix(outer).inverse().multiply(ownMatrix)) : undefined;
+  return ownMatrix && parentMatrix
+    ? formatMatrix(DOMMatrix.fromMatrix(parentMatrix).inverse().multiply(ownMatrix))
+    : undefined;
 }
 
 /** A symbol takes its colours from the `<use>` element whose style is given. */

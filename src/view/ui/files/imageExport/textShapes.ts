@@ -6,9 +6,9 @@ import { type SvgAttributes, svgElement } from "./svgElement.ts";
 export const TABULAR_NUMBERS_RULE = ".tabular{font-variant-numeric:tabular-nums}";
 
 interface Line {
-  readonly from: number;
+  readonly startOffset: number;
   readonly firstLetterRect: DOMRect;
-  to: number;
+  endOffset: number;
   right: number;
   isTruncated?: true;
 }
@@ -28,9 +28,9 @@ function measureLines(node: Text): readonly Line[] {
   const limit = findEllipsisX(node) ?? Number.POSITIVE_INFINITY;
   const lines: Line[] = [];
   for (const { 0: character, index } of node.data.matchAll(/\S/gu)) {
-    const to = index + character.length;
+    const endOffset = index + character.length;
     range.setStart(node, index);
-    range.setEnd(node, to);
+    range.setEnd(node, endOffset);
     const box = [...range.getClientRects()].at(-1);
     if (box === undefined || box.height === 0) continue;
     const line = lines.at(-1);
@@ -39,8 +39,8 @@ function measureLines(node: Text): readonly Line[] {
       break;
     }
     if (line !== undefined && Math.abs(line.firstLetterRect.top - box.top) < box.height / 2)
-      Object.assign(line, { to, right: box.right });
-    else lines.push({ from: index, firstLetterRect: box, to, right: box.right });
+      Object.assign(line, { endOffset, right: box.right });
+    else lines.push({ startOffset: index, firstLetterRect: box, endOffset, right: box.right });
   }
   return lines;
 }
@@ -60,15 +60,17 @@ function readFont(style: CSSStyleDeclaration): SvgAttributes {
 
 /** Each line keeps its width, also in a program that substitutes another font. */
 export function drawText(node: Text, style: CSSStyleDeclaration): readonly SVGElement[] {
-  return measureLines(node).flatMap(({ from, to, firstLetterRect: { x, y, height }, right, isTruncated }) => {
-    const commonAttributes = { y: y + height / 2, ...readFont(style) };
-    const text = svgElement(
-      "text",
-      { x, textLength: Math.abs(right - x), lengthAdjust: "spacingAndGlyphs", ...commonAttributes },
-      [node.data.slice(from, to)],
-    );
-    return isTruncated ? [text, svgElement("text", { x: right, ...commonAttributes }, ["…"])] : text;
-  });
+  return measureLines(node).flatMap(
+    ({ startOffset, endOffset, firstLetterRect: { x, y, height }, right, isTruncated }) => {
+      const commonAttributes = { y: y + height / 2, ...readFont(style) };
+      const text = svgElement(
+        "text",
+        { x, textLength: Math.abs(right - x), lengthAdjust: "spacingAndGlyphs", ...commonAttributes },
+        [node.data.slice(startOffset, endOffset)],
+      );
+      return isTruncated ? [text, svgElement("text", { x: right, ...commonAttributes }, ["…"])] : text;
+    },
+  );
 }
 
 function readValue(field: HTMLInputElement | HTMLSelectElement): string {

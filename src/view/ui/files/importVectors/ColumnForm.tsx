@@ -1,6 +1,6 @@
 /** The import step that asks for a file's columns, and for a text file's separator and encoding. */
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
-import { pickFileChoices } from "../../../../data/importing/fileChoices.ts";
+import { pickParseOptions } from "../../../../data/importing/fileChoices.ts";
 import type { DataFileOptions } from "../../../../data/importing/fileReading.ts";
 import { BINARY_EXTENSION, fileExtension } from "../../../../data/readers/fileExtension.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -49,32 +49,32 @@ interface ColumnFormProps {
   readonly file: string;
   /** Names of the file's columns; empty if the problem is the file's encoding. */
   readonly columns: readonly string[];
-  readonly choices: DataFileOptions;
+  readonly parseOptions: DataFileOptions;
   readonly backLabel: string;
   readonly onRead: (choices: DataFileOptions) => void;
   readonly onBack: () => void;
 }
 
-export function ColumnForm({ problem, file, columns, choices, backLabel, onRead, onBack }: ColumnFormProps) {
+export function ColumnForm({ problem, file, columns, parseOptions, backLabel, onRead, onBack }: ColumnFormProps) {
   const listId = useId();
   const onlyColumn = columns.length === 1 ? columns[0] : undefined;
-  const [vectors, setVectors] = useState(choices.vectorColumns ?? onlyColumn ?? "");
-  const [texts, setTexts] = useState(choices.textColumn ?? "");
-  const [content, setContent] = useState<(typeof CONTENTS)[number]["value"]>(choices.content ?? "");
+  const [vectors, setVectors] = useState(parseOptions.vectorColumns ?? onlyColumn ?? "");
+  const [texts, setTexts] = useState(parseOptions.textColumn ?? "");
+  const [content, setContent] = useState<(typeof CONTENTS)[number]["value"]>(parseOptions.content ?? "");
   const embedsTexts = content === "texts";
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
-  const [ids, setIds] = useState(choices.idColumn ?? "");
-  const [separator, setSeparator] = useState(choices.separator ?? "");
+  const [ids, setIds] = useState(parseOptions.idColumn ?? "");
+  const [separator, setSeparator] = useState(parseOptions.separator ?? "");
   const showsEncodingField = problem !== undefined && columns.length === 0;
-  const [encoding, setEncoding] = useState(choices.encoding ?? (showsEncodingField ? "windows-1252" : ""));
+  const [encoding, setEncoding] = useState(parseOptions.encoding ?? (showsEncodingField ? "windows-1252" : ""));
   const extension = fileExtension(file.replace(/\.gz$/i, ""));
   const isText = showsEncodingField || !BINARY_EXTENSION.test(extension);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const { sample, leavesOutNonFinite, embedder, queryEmbedder } = choices;
+    const { sample, leavesOutNonFinite, embedder, queryEmbedder } = parseOptions;
     onRead({
-      ...pickFileChoices({ sample, leavesOutNonFinite, embedder, queryEmbedder }),
+      ...pickParseOptions({ sample, leavesOutNonFinite, embedder, queryEmbedder }),
       ...(content === "" ? {} : { content }),
       ...(texts.trim() === "" ? {} : { textColumn: texts.trim() }),
       ...(separator === "" ? {} : { separator }),

@@ -52,17 +52,19 @@ interface FieldsProps {
 }
 
 function SampleOffer({ file, fileImport }: { readonly file: TextFile; readonly fileImport: FileImport }): ReactNode {
-  const { choices, rereadFile } = fileImport;
-  const rows = file.ids.length;
-  const stride = Math.ceil(rows / SUGGESTED_SAMPLE_ROWS);
-  const smaller = [{ first: SUGGESTED_SAMPLE_ROWS }, ...(choices.sample ? [] : [{ every: stride }])];
-  const samples = stride > 1 ? smaller : choices.sample ? [undefined] : [];
+  const { parseOptions, rereadFile } = fileImport;
+  const rowCount = file.ids.length;
+  const stride = Math.ceil(rowCount / SUGGESTED_SAMPLE_ROWS);
+  const smaller = [{ first: SUGGESTED_SAMPLE_ROWS }, ...(parseOptions.sample ? [] : [{ every: stride }])];
+  const samples = stride > 1 ? smaller : parseOptions.sample ? [undefined] : [];
   if (samples.length === 0) return null;
   return (
     <div className="flex wrap">
-      {stride > 1 ? <p className="note full-width">The model may need minutes for {formatCount(rows)} texts.</p> : null}
+      {stride > 1 ? (
+        <p className="note full-width">The model may need minutes for {formatCount(rowCount)} texts.</p>
+      ) : null}
       {(fileImport.hasFile ? samples : []).map((sample) => (
-        <Button key={describeSample(sample)} onClick={() => rereadFile({ ...choices, sample })}>
+        <Button key={describeSample(sample)} onClick={() => rereadFile({ ...parseOptions, sample })}>
           {describeSample(sample)}
         </Button>
       ))}

@@ -82,8 +82,8 @@ function ChooseFileStep({ fileImport, phase: { problem, remedies = [] } }: Choos
       {problem === undefined ? null : <FieldError>{problem}</FieldError>}
       {remedies.length === 0 ? null : (
         <div className="flex wrap push-right">
-          {remedies.map(({ label, choices }) => (
-            <Button key={label} onClick={() => fileImport.rereadFile(choices)}>
+          {remedies.map(({ label, parseOptions }) => (
+            <Button key={label} onClick={() => fileImport.rereadFile(parseOptions)}>
               {label}
             </Button>
           ))}
@@ -173,7 +173,7 @@ export default function ImportDialog({ request }: ImportDialogProps) {
     if (!fileImport.hasFile) keepQuery(services);
     startImportedRun(services, embedded, replicaCount);
   };
-  const { task, choices } = fileImport;
+  const { task, parseOptions } = fileImport;
   const phase = task === undefined ? fileImport.phase : undefined;
   return (
     <DialogFrame
@@ -192,7 +192,7 @@ export default function ImportDialog({ request }: ImportDialogProps) {
           problem={phase.problem}
           file={phase.file}
           columns={phase.columns}
-          choices={choices}
+          parseOptions={parseOptions}
           backLabel="Change file"
           onRead={fileImport.rereadFile}
           onBack={fileImport.changeFile}

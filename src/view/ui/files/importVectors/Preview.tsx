@@ -17,7 +17,7 @@ import { formatCount } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { ColumnForm } from "./ColumnForm.tsx";
 import { QueryEmbedderFields, TextEmbedderFields } from "./EmbedderFields.tsx";
 import type { FileImport, ImportPhase, ParsedFile } from "./useFileImport.ts";
@@ -35,30 +35,30 @@ function formatNorms(norms: Float64Array): string {
 }
 
 interface FileSummaryProps {
-  readonly rows: number;
+  readonly rowCount: number;
   readonly dimension: number;
   /** Undefined for texts. */
   readonly norms: Float64Array | undefined;
   readonly isSearchableByText: boolean;
-  readonly replicas: number;
+  readonly replicaCount: number;
   readonly index: SearchIndexConfig | undefined;
 }
 
-function FileSummary({ rows, dimension, norms, isSearchableByText, replicas, index }: FileSummaryProps) {
-  const initial = initialRowCount(rows);
-  const laterRows = rows - initial;
+function FileSummary({ rowCount, dimension, norms, isSearchableByText, replicaCount, index }: FileSummaryProps) {
+  const initial = initialRowCount(rowCount);
+  const laterRows = rowCount - initial;
   const writes = [
     ["Preloaded on every replica", `${formatCount(initial)} (the first 90%)`],
     ["Written by the clients", laterRows === 0 ? "none (updates only)" : `${formatCount(laterRows)}, plus updates`],
   ] as const;
   const facts: readonly (readonly [string, string])[] = [
-    ["Rows", formatCount(rows)],
+    ["Rows", formatCount(rowCount)],
     ["Dimensions", formatCount(dimension)],
     ...(norms === undefined ? [] : [["Norm (min / median / max)", formatNorms(norms)] as const]),
     ...(isSearchableByText ? [["Other traffic", "off, so that only you change the rows"] as const] : writes),
     [
-      `Memory with ${plural(replicas, "replica")}`,
-      `about ${formatFileSize(estimateMemoryBytes(rows, dimension, replicas, index))}, briefly twice that`,
+      `Memory with ${plural(replicaCount, "replica")}`,
+      `about ${formatFileSize(estimateMemoryBytes(rowCount, dimension, replicaCount, index))}, briefly twice that`,
     ],
   ];
   return (
@@ -142,8 +142,8 @@ export function Preview({
   const { file, bytes, rows, dimension, textColumn } = hasVectors
     ? parsedFile.table.data
     : { ...parsedFile.textFile.source, rows: parsedFile.textFile.ids.length, dimension: EMBEDDERS[embedder].dimension };
-  const configuredCount = useView(({ config }) => config?.cluster.replicaCount ?? MAX_REPLICAS_WITHOUT_WARNING);
-  const index = useView(({ config }) => config?.cluster.searchIndex);
+  const configuredCount = useViewState(({ config }) => config?.cluster.replicaCount ?? MAX_REPLICAS_WITHOUT_WARNING);
+  const index = useViewState(({ config }) => config?.cluster.searchIndex);
   const [keepsAllReplicas, setKeepsAllReplicas] = useState(false);
   const [showsColumns, setShowsColumns] = useState(false);
   const isLarge = needsMuchMemory(rows, dimension, configuredCount);
@@ -161,14 +161,14 @@ export function Preview({
     else fileImport.embed(parsedFile.textFile, embedder, (embeddedFile) => onStart(embeddedFile, replicas));
   };
   if (showsColumns) {
-    const { choices, rereadFile } = fileImport;
+    const { parseOptions, rereadFile } = fileImport;
     const goBack = () => setShowsColumns(false);
     return (
       <ColumnForm
         problem={undefined}
         file={file}
         columns={columns}
-        choices={{ ...choices, textColumn, content: hasVectors ? "vectors" : "texts" }}
+        parseOptions={{ ...parseOptions, textColumn, content: hasVectors ? "vectors" : "texts" }}
         backLabel="Back"
         onRead={rereadFile}
         onBack={goBack}
@@ -181,11 +181,11 @@ export function Preview({
         {file}, {formatFileSize(bytes)}
       </p>
       <FileSummary
-        rows={rows}
+        rowCount={rows}
         dimension={dimension}
         norms={hasVectors ? parsedFile.norms : undefined}
         isSearchableByText={!hasVectors || fileImport.usesModel || parsedFile.table.data.queryEmbedder !== undefined}
-        replicas={replicas}
+        replicaCount={replicas}
         index={index}
       />
       {columnSummary === undefined ? null : <p>{columnSummary}</p>}

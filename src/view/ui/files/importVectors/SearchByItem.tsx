@@ -4,7 +4,7 @@ import { NO_EMBEDDING_MODEL_MESSAGE } from "../../../../data/datasets/embedQuery
 import { type DatasetItem, findTextEmbedder, type ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { createVectorQuery } from "../../../controllers/search/searchQueries.ts";
 import { FieldError } from "../../shared/controls/Field.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { RowFinder } from "./RowFinder.tsx";
 
 interface SearchByItemProps {
@@ -16,9 +16,9 @@ interface SearchByItemProps {
 
 export default function SearchByItem({ data, focusRequests, isCompact }: SearchByItemProps) {
   const services = useServices();
-  const isBare = useView(({ query }) => query.vector !== undefined) || isCompact;
+  const isBare = useViewState(({ query }) => query.vector !== undefined) || isCompact;
   const hasTextField = findTextEmbedder(data) !== undefined;
-  const problem = useView(({ query }) => query.problem);
+  const problem = useViewState(({ query }) => query.problem);
   const choose = ({ id, drafts }: DatasetItem) => {
     const draft = drafts[0];
     if (draft !== undefined)

@@ -6,7 +6,7 @@ import { formatCount } from "../../../store/format.ts";
 
 export interface ReadingRemedy {
   readonly label: string;
-  readonly choices: DataFileOptions;
+  readonly parseOptions: DataFileOptions;
 }
 
 export function describeSample(sample: RowSample | undefined): string {
@@ -21,13 +21,13 @@ export function suggestRemedies(
   choices: DataFileOptions,
 ): readonly ReadingRemedy[] {
   const remedies = samples.map(
-    (sample): ReadingRemedy => ({ label: describeSample(sample), choices: { ...choices, sample } }),
+    (sample): ReadingRemedy => ({ label: describeSample(sample), parseOptions: { ...choices, sample } }),
   );
-  if (canLeaveOut) remedies.push({ label: "Skip these rows", choices: { ...choices, leavesOutNonFinite: true } });
+  if (canLeaveOut) remedies.push({ label: "Skip these rows", parseOptions: { ...choices, leavesOutNonFinite: true } });
   if (hasTexts)
     remedies.push({
       label: "Embed its texts instead",
-      choices: { ...choices, vectorColumns: undefined, content: "texts" },
+      parseOptions: { ...choices, vectorColumns: undefined, content: "texts" },
     });
   return remedies;
 }

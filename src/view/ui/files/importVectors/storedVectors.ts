@@ -1,7 +1,7 @@
 /** Saves imported vectors in browser storage, so that they survive a reload. */
 
 import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
-import { pickFileChoices } from "../../../../data/importing/fileChoices.ts";
+import { pickParseOptions } from "../../../../data/importing/fileChoices.ts";
 import { findTextEmbedder } from "../../../../model/protocol/dataset.ts";
 import { VectorStorage, type VectorTableMetadata } from "../../../storage/vectorStorage.ts";
 import type { RequiredVectors } from "../../../store/layout/dialogs.ts";
@@ -56,7 +56,7 @@ export async function openWithVectors(services: AppServices, required: RequiredV
   const data =
     embedderName === (embedder ?? queryEmbedder)
       ? table.data
-      : { ...baseData, ...pickFileChoices({ queryEmbedder: embedderName }) };
+      : { ...baseData, ...pickParseOptions({ queryEmbedder: embedderName }) };
   await withVectors(services, table, () => required.resume(data));
   return true;
 }

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
 import { copyOfTable, type LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
-import { pickFileChoices } from "../../../../data/importing/fileChoices.ts";
+import { pickParseOptions } from "../../../../data/importing/fileChoices.ts";
 import type { DataFileOptions, ImportResult } from "../../../../data/importing/fileReading.ts";
 import { describeFileMismatch, describeTextMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
 import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
@@ -39,7 +39,7 @@ export interface ImportTask {
 export interface FileImport {
   readonly phase: ImportPhase;
   readonly task: ImportTask | undefined;
-  readonly choices: DataFileOptions;
+  readonly parseOptions: DataFileOptions;
   /** False if the texts come from the open run, and cannot be read again. */
   readonly hasFile: boolean;
   /** Whether the model embeds the texts, or the typed queries for a file of vectors. */
@@ -71,7 +71,7 @@ export function useFileImport(
       : { kind: "choose" },
   );
   const [task, setTask] = useState<ImportTask>();
-  const [choices, setChoices] = useState<DataFileOptions>({});
+  const [parseOptions, setParseOptions] = useState<DataFileOptions>({});
   const [embedsTexts, setEmbedsTexts] = useState(request?.textsOf !== undefined);
   const [embedsQueries, setEmbedsQueries] = useState(false);
   const source = useRef<Source>(undefined);
@@ -167,7 +167,7 @@ export function useFileImport(
 
   const readFile = ({ file, name }: Source, options: DataFileOptions): void => {
     source.current = { file, name };
-    setChoices(options);
+    setParseOptions(options);
     setEmbedsQueries(false);
     setPhase({ kind: "choose" });
     const digest = requiredDataset?.digest;
@@ -189,7 +189,7 @@ export function useFileImport(
   const initialOptions: DataFileOptions =
     requiredDataset === undefined
       ? {}
-      : { ...pickFileChoices(requiredDataset), content: requiredDataset.embedder ? undefined : "vectors" };
+      : { ...pickParseOptions(requiredDataset), content: requiredDataset.embedder ? undefined : "vectors" };
 
   const openFile = (file: File): void => readFile({ file, name: file.name }, initialOptions);
 
@@ -215,7 +215,7 @@ export function useFileImport(
   return {
     phase,
     task,
-    choices,
+    parseOptions,
     hasFile: source.current !== undefined,
     usesModel: hasVectors ? embedsQueries : embedsTexts,
     setUsesModel: (usesModel) => {

@@ -11,5 +11,5 @@ export function getUnavailableReason(action: Action, state: ViewState): string |
   if (showsSlides(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
   if (action.isAllowed(state)) return undefined;
   const reason = action.notAllowedReason ?? UNAVAILABLE.noRun;
-  return state.failure === undefined ? reason : UNAVAILABLE.noRun;
+  return state.runError === undefined ? reason : UNAVAILABLE.noRun;
 }

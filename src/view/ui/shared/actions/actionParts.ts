@@ -7,7 +7,7 @@ import type { ActionRecord } from "./actionTypes.ts";
 
 export const always = () => true;
 export const hasConfig = ({ config }: ViewState) => config !== undefined;
-export const hasRun = (state: ViewState) => hasConfig(state) && state.failure === undefined;
+export const hasRun = (state: ViewState) => hasConfig(state) && state.runError === undefined;
 
 export function isAnyMachineUp({ sharded }: ViewState): boolean {
   return sharded?.shards.some(({ replicas }) => replicas.some(({ alive }) => alive)) === true;

@@ -2,7 +2,7 @@
 
 import { assertDefined } from "../../../../base/assert.ts";
 import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
-import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
+import { MAX_UI_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { openSearch } from "../../../controllers/search/search.ts";
 import type { PanelName } from "../../../store/layout/layoutState.ts";
 import { getCompareBlockedReason } from "../../../store/lessons/lessonProgress.ts";
@@ -248,7 +248,7 @@ function findNumberedReplica({ sharded, replicas }: ViewState, number: ReplicaId
     ?.replicaId;
 }
 
-export const SELECT_ACTIONS: readonly Action[] = replicaIds(MAX_INTERFACE_REPLICAS).map((replicaId) => ({
+export const SELECT_ACTIONS: readonly Action[] = replicaIds(MAX_UI_REPLICAS).map((replicaId) => ({
   id: `select-r${replicaId}`,
   name: `Select ${nameOf(replicaId)}`,
   key: String(replicaId),

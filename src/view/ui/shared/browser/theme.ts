@@ -2,7 +2,7 @@
 
 import { useEffect } from "react";
 import type { AppliedTheme, ThemeChoice } from "../../../store/preferences/preferenceState.ts";
-import { useServices, useView } from "../hooks/appContext.ts";
+import { useServices, useViewState } from "../hooks/appContext.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 
 export function resolveTheme(choice: ThemeChoice, prefersDark: boolean): AppliedTheme {
@@ -13,7 +13,7 @@ export function resolveTheme(choice: ThemeChoice, prefersDark: boolean): Applied
 /** Applies the chosen theme to the document and the store. */
 export function useTheme(): void {
   const { store } = useServices();
-  const choice = useView((state) => state.theme);
+  const choice = useViewState((state) => state.theme);
   const applied = resolveTheme(choice, useMediaQuery("(prefers-color-scheme: dark)"));
   useEffect(() => {
     document.documentElement.dataset.theme = applied;

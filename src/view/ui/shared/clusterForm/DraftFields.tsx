@@ -41,23 +41,27 @@ export function describeGeneralFields(
   fields: readonly GeneralField[],
   preset: Preset | undefined,
 ): readonly FieldDescription[] {
-  const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === undefined));
+  const rows = listRows(
+    ...(preset?.database.settings.groups ?? []).filter(({ formSection }) => formSection === undefined),
+  );
   return fields.map((field) => {
     const [label, hint] = [OPTION_LABELS[field], FIELD_HINTS[field]];
     if (preset && field === "machines")
       return { field, label: "Nodes", hint: "Machines or pods. More nodes do not add copies." };
     if (preset && field === "replicas" && preset.database.settings.countShards === undefined)
       return { field, label, hint: `${hint} Without shards, this is the number of nodes.` };
-    const row = rows.find(({ options }) => options.some((path) => path === OPTION_OF_FIELD[field]));
+    const row = rows.find(({ optionPaths }) => optionPaths.some((path) => path === OPTION_OF_FIELD[field]));
     return { field, label, hint: row === undefined ? hint : `${hint} This is ${row.formula ?? row.name}.` };
   });
 }
 
 export function describeSettingFields(
-  formSection: SettingGroup["form"],
+  formSection: SettingGroup["formSection"],
   preset: Preset | undefined,
 ): readonly FieldDescription[] {
-  const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === formSection));
+  const rows = listRows(
+    ...(preset?.database.settings.groups ?? []).filter(({ formSection: form }) => form === formSection),
+  );
   return rows.map(({ name, description, format, choiceNotes = {} }) => ({
     field: fieldOfSetting(name),
     label: name,

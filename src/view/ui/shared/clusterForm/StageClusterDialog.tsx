@@ -4,7 +4,7 @@ import type { ShardedClusterSize } from "../../../../model/protocol/shards/shard
 import { describeConfig, readOpenConfig } from "../../../controllers/config/openCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { whyShardingIsLocked } from "../../../controllers/shards/shardSettings.ts";
-import { useCloseDialog, useServices, useView } from "../hooks/appContext.ts";
+import { useCloseDialog, useServices, useViewState } from "../hooks/appContext.ts";
 import { ClusterFormDialog } from "./ClusterFormDialog.tsx";
 import { type OpenCluster, startCluster } from "./startCluster.ts";
 
@@ -12,7 +12,7 @@ import { type OpenCluster, startCluster } from "./startCluster.ts";
 export function StageClusterDialog({ size }: { readonly size: ShardedClusterSize | undefined }): ReactNode {
   const services = useServices();
   const close = useCloseDialog();
-  const shardingLock = useView(whyShardingIsLocked);
+  const shardingLock = useViewState(whyShardingIsLocked);
   const [openCluster, setOpenCluster] = useState<OpenCluster>();
   useEffect(() => {
     let isMounted = true;

@@ -69,7 +69,7 @@ export function readSettingFields(
   return (preset?.database.settings.groups ?? []).flatMap((group) => {
     const config = group.followsSize ? resizedConfig : previous;
     const groupResult = readGroup(group, config, requestedValues);
-    if (group.form === undefined || groupResult === undefined || "none" in groupResult) return [];
+    if (group.formSection === undefined || groupResult === undefined || "none" in groupResult) return [];
     reader.hideOptions(listMappedOptions(group, config));
     const values = readFields(reader, group, groupResult.values);
     const isEdited = listRows(group).some(({ name }) => reader.isChanged(fieldOfSetting(name)));
@@ -82,7 +82,10 @@ export function writeSettings(reader: FieldReader, setup: ClusterSetup, drafts: 
   const config = configOfSetup(setup);
   const groups = drafts.map(({ group }) => group);
   const mappedOptions = groups.flatMap((group) => listMappedOptions(group, config));
-  const baseSetup = withoutOptions(setup, [...mappedOptions, ...listRows(...groups).flatMap(({ options }) => options)]);
+  const baseSetup = withoutOptions(setup, [
+    ...mappedOptions,
+    ...listRows(...groups).flatMap(({ optionPaths }) => optionPaths),
+  ]);
   const settingTexts = Object.fromEntries(
     drafts.flatMap(({ group, values }) => Object.entries(spellValues(group, values))),
   );

@@ -3,7 +3,7 @@
 import { plural } from "../../../../base/formatText.ts";
 import { MAX_REPLICAS, replicaIds } from "../../../../base/ids.ts";
 import { countUsualNodes } from "../../../../data/scenarios/databases/nodeCount.ts";
-import { MAX_INTERFACE_REPLICAS, memberCount, type RunConfig } from "../../../../model/protocol/config/config.ts";
+import { MAX_UI_REPLICAS, memberCount, type RunConfig } from "../../../../model/protocol/config/config.ts";
 import { withoutOverloadOptions } from "../../../../model/protocol/overload/overload.ts";
 import {
   DEFAULT_SHARDS,
@@ -12,8 +12,8 @@ import {
   type ShardsConfig,
   spreadOverZones,
 } from "../../../../model/protocol/shards/shards.ts";
-import { fitController } from "../../../store/controller/fitController.ts";
-import { createPatchedRun, restrictNetwork } from "../../../store/runInputs.ts";
+import { adaptController } from "../../../store/controller/fitController.ts";
+import { createPatchedRun, limitNetworkToReplicas } from "../../../store/runInputs.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shards/shardConversion.ts";
 import { type ClusterDraft, presetOfSystem } from "./clusterDraft.ts";
 import { countFormat, type FieldFormat, type FieldReader } from "./fieldReader.ts";
@@ -31,7 +31,7 @@ export interface ClusterSize {
 
 const STAGE_LIMITS = {
   shards: MAX_DISPLAYED_SHARDS,
-  replicas: MAX_INTERFACE_REPLICAS,
+  replicas: MAX_UI_REPLICAS,
   zones: MAX_DISPLAYED_MACHINES,
   machines: MAX_DISPLAYED_MACHINES,
 };
@@ -177,7 +177,7 @@ export function changeSize(previous: RunConfig, size: ClusterSize): RunConfig {
       ? patchedConfig
       : withoutOverloadOptions({
           ...patchedConfig,
-          network: restrictNetwork(previous.network, machines),
+          network: limitNetworkToReplicas(previous.network, machines),
           shards: resizeShards(previous.shards, size, machines),
         });
   const hasSameMembers =
@@ -192,5 +192,5 @@ export function changeSize(previous: RunConfig, size: ClusterSize): RunConfig {
     keepsZones && hasAllZones ? resizedConfig : replaceZones(resizedConfig, listZones(previous), size.zones);
   // `createPatchedRun` has fitted the controller to a cluster without shards, and to the former zones.
   const { controller } = previous.cluster;
-  return fitController({ ...zonedConfig, cluster: { ...zonedConfig.cluster, ...(controller && { controller }) } });
+  return adaptController({ ...zonedConfig, cluster: { ...zonedConfig.cluster, ...(controller && { controller }) } });
 }

@@ -73,7 +73,7 @@ export function readTimings(reader: FieldReader, config: RunConfig, drilledPrese
     : { ...config.cluster, controller: controller && readController(reader, controller) };
   const clientTimeout = reader.read("clientTimeout", config.workload.clientTimeout, TIMING);
   const network = readNetwork(reader, config.network);
-  const healAfter = supports("healing", config)
+  const repairDelay = supports("healing", config)
     ? reader.read("healAfter", config.shards?.healAfter, optionalFormat(LONG_TIMEOUT, "never"))
     : undefined;
   const restartTime = reader.read(
@@ -81,7 +81,7 @@ export function readTimings(reader: FieldReader, config: RunConfig, drilledPrese
     chooseRestartTime(config, drilledPreset),
     timeFormat(LIMITS.restartTime),
   );
-  const shards = config.shards && { ...config.shards, healAfter };
+  const shards = config.shards && { ...config.shards, healAfter: repairDelay };
   return {
     ...config,
     cluster: reader.isChanged("restartTime") ? { ...cluster, restartTime } : cluster,

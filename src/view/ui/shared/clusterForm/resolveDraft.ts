@@ -18,7 +18,7 @@ import { supports } from "../../../../model/protocol/config/features.ts";
 import { checkHeartbeatInterval } from "../../../../model/protocol/config/timeouts.ts";
 import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { withoutOverloadOptions } from "../../../../model/protocol/overload/overload.ts";
-import { BROWSER_HEAL_DELAY, DEFAULT_SHARDS } from "../../../../model/protocol/shards/shards.ts";
+import { DEFAULT_SHARDS, UI_REPAIR_DELAY } from "../../../../model/protocol/shards/shards.ts";
 import { readPlacement } from "./changePlacement.ts";
 import { followClients, readSearchTarget } from "./changeSearches.ts";
 import { type GroupDraft, readSettingFields, writeSettings } from "./changeSettings.ts";
@@ -77,13 +77,13 @@ function readQuorums(reader: FieldReader, draft: ClusterDraft, previous: RunConf
 }
 
 /** A cluster that gains shards or changes its database takes the rebuild delay of the new system. */
-function followHealDelay(config: RunConfig, draft: ClusterDraft, purpose: Purpose): RunConfig {
+function followRepairDelay(config: RunConfig, draft: ClusterDraft, purpose: Purpose): RunConfig {
   const { shards, cluster } = config;
-  const healAfter =
+  const repairDelay =
     isPlainMode(draft.system) && purpose === "stage"
-      ? BROWSER_HEAL_DELAY
+      ? UI_REPAIR_DELAY
       : buildSystemDefaults(draft, cluster.replicaCount).shards?.healAfter;
-  return { ...config, shards: shards && { ...shards, healAfter } };
+  return { ...config, shards: shards && { ...shards, healAfter: repairDelay } };
 }
 
 /** The database decides which replica of a shard gets a search, and whether a search may leave out a shard. */
@@ -181,7 +181,7 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const keepsDelay = keepsSettings && supports("healing", previous);
   const timedConfig = readTimings(
     reader,
-    keepsDelay ? searchConfig : followHealDelay(searchConfig, draft, purpose),
+    keepsDelay ? searchConfig : followRepairDelay(searchConfig, draft, purpose),
     purpose === "stage" ? undefined : preset,
   );
   const { config: renamedConfig, warning } = renameReservedZone(timedConfig);

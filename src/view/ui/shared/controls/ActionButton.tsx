@@ -3,7 +3,7 @@
 import { actionById } from "../actions/actions.ts";
 import type { ActionId } from "../actions/actionTypes.ts";
 import { formatShortcut, getActionName, performAction, whyActionUnavailable } from "../actions/performAction.ts";
-import { useServices, useView } from "../hooks/appContext.ts";
+import { useServices, useViewState } from "../hooks/appContext.ts";
 import { ariaButtonProps } from "./ariaButtonProps.ts";
 import { Button, type ButtonProps } from "./Button.tsx";
 import { Tooltip } from "./Tooltip.tsx";
@@ -12,9 +12,9 @@ import { Tooltip } from "./Tooltip.tsx";
 export function useAction(id: ActionId) {
   const services = useServices();
   const action = actionById(id);
-  const unavailable = useView((state) => whyActionUnavailable(action, state));
-  const isAllowed = useView(action.isAllowed) && unavailable === undefined;
-  const name = useView((state) => getActionName(action, state));
+  const unavailable = useViewState((state) => whyActionUnavailable(action, state));
+  const isAllowed = useViewState(action.isAllowed) && unavailable === undefined;
+  const name = useViewState((state) => getActionName(action, state));
   return { action, name, isAllowed, unavailable, perform: () => void performAction(action, services) };
 }
 

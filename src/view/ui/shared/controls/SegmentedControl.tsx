@@ -1,10 +1,12 @@
 import { moveFocus } from "./moveFocus.ts";
 
-/** An option. Its invisible `tail` completes the label for screen readers: "Async" is read as "Asynchronous". */
+/**
+ * An option. Its invisible `hiddenSuffix` completes the label for screen readers: "Async" is read as "Asynchronous".
+ */
 export interface SegmentedChoice<Value extends string> {
   readonly value: Value;
   readonly label: string;
-  readonly tail?: string;
+  readonly hiddenSuffix?: string;
 }
 
 interface SegmentedControlProps<Value extends string> {
@@ -34,7 +36,7 @@ export function SegmentedControl<Value extends string>({
             onClick={() => (isChosen ? undefined : onChoose(choice.value))}
           >
             {choice.label}
-            {choice.tail === undefined ? null : <span className="segmented-tail">{choice.tail}</span>}
+            {choice.hiddenSuffix === undefined ? null : <span className="segmented-tail">{choice.hiddenSuffix}</span>}
           </button>
         );
       })}

@@ -1,7 +1,7 @@
 import { CircleHelp } from "lucide-react";
 import type { ReactNode } from "react";
 import type { WhyQuestion } from "../../../../model/protocol/events/chronicle.ts";
-import { useView } from "../hooks/appContext.ts";
+import { useViewState } from "../hooks/appContext.ts";
 
 interface WhyButtonProps {
   readonly question: WhyQuestion;
@@ -15,7 +15,7 @@ interface WhyButtonProps {
 
 /** A button that asks why something happened. The space-time diagram shows the answer. */
 export function WhyButton({ question, shard, eventText, children }: WhyButtonProps) {
-  const askWhy = useView((state) => state.askWhy);
+  const askWhy = useViewState((state) => state.askWhy);
   return (
     <button
       type="button"

@@ -19,18 +19,18 @@ export function useServices(): AppServices {
 }
 
 /** Selects a slice of the view state, and re-renders when it changes. */
-export function useView<T>(selector: (state: ViewState) => T): T {
+export function useViewState<T>(selector: (state: ViewState) => T): T {
   return useStore(useServices().store, selector);
 }
 
 export function useCloseDialog(): () => void {
-  return useView((state) => state.closeDialog);
+  return useViewState((state) => state.closeDialog);
 }
 
-/** Like `useView`, but compares the selected data by value rather than by identity. */
-export function useEqualView<T>(selector: (state: ViewState) => T): T {
+/** Like `useViewState`, but compares the selected data by value rather than by identity. */
+export function useEqualViewState<T>(selector: (state: ViewState) => T): T {
   const last = useRef<T>(undefined);
-  return useView((state) => {
+  return useViewState((state) => {
     const current = selector(state);
     last.current = last.current === undefined ? current : keepIfEqual(last.current, current);
     return last.current;

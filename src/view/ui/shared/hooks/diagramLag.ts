@@ -33,5 +33,5 @@ export function useDiagramLag(): DiagramLag {
 
 /** Withholds a diagram's story while the diagram is dimmed, because the story may tell of the future. */
 export function useCurrentStory(story: ShownStory): ShownStory {
-  return useStore(lag, (state) => state === "noticeable") ? { sentence: UPDATING_TEXT, reason: "" } : story;
+  return useStore(lag, (state) => state === "noticeable") ? { headline: UPDATING_TEXT, reason: "" } : story;
 }

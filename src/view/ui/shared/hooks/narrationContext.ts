@@ -9,7 +9,7 @@ import { getWrittenName } from "../../../narration/itemNames.ts";
 import { getEventContext, selectClusterKind, selectHasController } from "../../../store/clusterKind.ts";
 import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { useServices, useView } from "./appContext.ts";
+import { useServices, useViewState } from "./appContext.ts";
 
 /** Looks in the dataset first, and then in the user's own writes. */
 function findItemName({ config, receipts }: ViewState, id: string): string | undefined {
@@ -29,11 +29,11 @@ export function createNarrationContext(state: () => ViewState): NarrationContext
 /** Re-renders when the leadership history, the writes at risk or the kind of cluster changes. */
 export function useNarrationContext(): NarrationContext {
   const { store } = useServices();
-  const leaderships = useView((state) => state.lanes.leaderships);
-  const kind = useView(selectClusterKind);
-  const hasController = useView(selectHasController);
-  const hasMachines = useView(({ sharded }) => sharded !== undefined);
-  const eventsAtRisk = useView(selectEventsAtRisk);
+  const leaderships = useViewState((state) => state.lanes.leaderships);
+  const kind = useViewState(selectClusterKind);
+  const hasController = useViewState(selectHasController);
+  const hasMachines = useViewState(({ sharded }) => sharded !== undefined);
+  const eventsAtRisk = useViewState(selectEventsAtRisk);
   return useMemo(
     () => ({ ...createNarrationContext(store.getState), leaderships, kind, hasController, hasMachines, eventsAtRisk }),
     [store, leaderships, kind, hasController, hasMachines, eventsAtRisk],

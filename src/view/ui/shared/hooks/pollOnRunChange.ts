@@ -53,7 +53,7 @@ export function pollOnRunChange<Answer>({ store }: Pick<AppServices, "store">, p
   const followJump = (wasOutdated: boolean): void => {
     if (onOutdated === undefined || isCancelled) return;
     const state = store.getState();
-    const from = state.failure === undefined ? answeredAt : undefined;
+    const from = state.runError === undefined ? answeredAt : undefined;
     setOutdated(from !== undefined && ((wasOutdated && state.isPlaying) || hasJumped(from, state)));
     if (isOutdated) void pollOnce();
   };

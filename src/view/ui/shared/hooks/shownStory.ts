@@ -8,12 +8,12 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices } from "./appContext.ts";
 
 /** Records this story in the view store while the component is mounted. */
-export function usePublishStory({ sentence, reason, question, warnsOfLoss }: ShownStory): void {
+export function usePublishStory({ headline, reason, question, warnsOfLoss }: ShownStory): void {
   const { store } = useServices();
   useEffect(() => {
-    store.getState().storyShown({ sentence, reason, question, warnsOfLoss });
+    store.getState().storyShown({ headline, reason, question, warnsOfLoss });
     return () => store.getState().storyShown(undefined);
-  }, [store, sentence, reason, question, warnsOfLoss]);
+  }, [store, headline, reason, question, warnsOfLoss]);
 }
 
 /**
@@ -23,6 +23,6 @@ export function usePublishStory({ sentence, reason, question, warnsOfLoss }: Sho
 export function getCurrentStory(state: ViewState): ShownStory | undefined {
   if (state.shownStory !== undefined && !isExploringLesson(state)) return state.shownStory;
   if (isLessonOpen(state) || state.loadingScenario !== undefined || state.sharded !== undefined) return undefined;
-  const { sentence, reason } = selectStory(state);
-  return { sentence, reason };
+  const { headline, reason } = selectStory(state);
+  return { headline, reason };
 }

@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
 import type { ClientId } from "../../../../base/ids.ts";
 import { predictRead, type ReadPrediction } from "../../../store/search/readPrediction.ts";
-import { useServices, useView } from "./appContext.ts";
+import { useServices, useViewState } from "./appContext.ts";
 
 /** Returns the replica that would answer this client's search now under the read policy, and why. */
 export function useAnsweringReplica(client: ClientId | undefined): ReadPrediction | undefined {
@@ -16,5 +16,5 @@ export function useAnsweringReplica(client: ClientId | undefined): ReadPredictio
       return previous;
     };
   }, [frames, client]);
-  return useView(predictAnswer);
+  return useViewState(predictAnswer);
 }

@@ -4,13 +4,13 @@ import { lazyModule } from "../../../../base/lazyModules.ts";
 import type { Preset } from "../../../../data/databases/presets.ts";
 import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import { retryWithBackoff } from "../browser/retry.ts";
-import { useView } from "./appContext.ts";
+import { useViewState } from "./appContext.ts";
 
 const presetConfig = lazyModule(() => import("../../../../data/scenarios/databases/presetConfig.ts"));
 
 /** Undefined if no preset matches, and until the presets have loaded. */
 export function useMatchingPreset(): Preset | undefined {
-  const cluster = useView((state) => state.config?.cluster);
+  const cluster = useViewState((state) => state.config?.cluster);
   const [loaded, setLoaded] = useState(presetConfig.loaded);
   // Every preset meets this condition, and the first screen does not, so it needs no download.
   const mayMatch =

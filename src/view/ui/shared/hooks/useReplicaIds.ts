@@ -1,8 +1,8 @@
 import { useShallow } from "zustand/react/shallow";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import { useView } from "./appContext.ts";
+import { useViewState } from "./appContext.ts";
 
 /** Returns the ids of the cluster's current replicas in ascending order. There may be gaps. */
 export function useReplicaIds(): readonly ReplicaId[] {
-  return useView(useShallow(({ replicas }) => replicas.map(({ replicaId }) => replicaId)));
+  return useViewState(useShallow(({ replicas }) => replicas.map(({ replicaId }) => replicaId)));
 }

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { deepEqual } from "../../../../base/equality.ts";
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import { useServices, useView } from "./appContext.ts";
+import { useServices, useViewState } from "./appContext.ts";
 import { reportOutdated } from "./diagramLag.ts";
 import { pollOnRunChange } from "./pollOnRunChange.ts";
 
@@ -37,7 +37,7 @@ export function useRunQuery<Answer>(
   { intervalMs = POLL_INTERVAL_MS, keepsPrevious = false }: RunQueryOptions = {},
 ): RunQueryResult<Answer> {
   const services = useServices();
-  const runId = useView((state) => state.runId);
+  const runId = useViewState((state) => state.runId);
   const [latest, setLatest] = useState<LatestResult<Answer>>();
   useEffect(
     () =>

@@ -14,7 +14,7 @@ import type { ReadPrediction } from "../../../store/search/readPrediction.ts";
 import { isPreviewShown, selectSearchingClient } from "../../../store/search/searchPanel.ts";
 import type { SearchPanelState } from "../../../store/search/searchPanelState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { useView } from "./appContext.ts";
+import { useViewState } from "./appContext.ts";
 import { useAnsweringReplica } from "./useAnsweringReplica.ts";
 
 interface ClusterContext extends Pick<ViewState, "replicas" | "disconnectedLinks"> {
@@ -73,13 +73,13 @@ export function canPreviewClient({ clients, sharded }: ViewState): boolean {
 
 /** Returns undefined unless the search panel shows a preview and has its results. */
 export function useSearchPreview(isShown: (state: ViewState) => boolean = isPreviewShown): PreviewContext | undefined {
-  const comparison = useView((state) => (isShown(state) ? state.comparison : undefined));
-  const clientId = useView(selectSearchingClient);
-  const chosenId = useView(({ search }) => search.replicaId);
-  const hasClient = useView(canPreviewClient);
-  const config = useView((state) => state.config);
-  const replicas = useView((state) => state.replicas);
-  const disconnectedLinks = useView((state) => state.disconnectedLinks);
+  const comparison = useViewState((state) => (isShown(state) ? state.comparison : undefined));
+  const clientId = useViewState(selectSearchingClient);
+  const chosenId = useViewState(({ search }) => search.replicaId);
+  const hasClient = useViewState(canPreviewClient);
+  const config = useViewState((state) => state.config);
+  const replicas = useViewState((state) => state.replicas);
+  const disconnectedLinks = useViewState((state) => state.disconnectedLinks);
   const prediction = useAnsweringReplica(comparison && hasClient ? clientId : undefined);
   return useMemo(() => {
     if (comparison === undefined || config === undefined) return undefined;

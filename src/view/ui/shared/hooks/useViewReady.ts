@@ -1,6 +1,6 @@
 /** Delays a lesson's text until its view has rendered, so that nobody moves on without seeing the view. */
 import { useEffect, useLayoutEffect } from "react";
-import { useServices, useView } from "./appContext.ts";
+import { useServices, useViewState } from "./appContext.ts";
 
 /** After this time the text is shown anyway, because the view's code may never load. */
 const VIEW_READY_TIMEOUT_MS = 8_000;
@@ -23,7 +23,7 @@ export function useWaitForView(stepKey: string | undefined): void {
 /** Releases the delayed text once `isReady` is true. */
 export function useReportViewReady(isReady: boolean): void {
   const { store } = useServices();
-  const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
+  const isAwaited = useViewState(({ isAwaitingView }) => isAwaitingView);
   useEffect(() => {
     if (isReady && isAwaited) store.getState().sceneViewReady();
   }, [store, isReady, isAwaited]);

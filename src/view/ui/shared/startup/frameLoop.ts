@@ -132,8 +132,10 @@ function didSeek(before: Frame, frame: Frame): boolean {
 }
 
 /** True if the session will change the frame without being asked to. */
-function isInProgress({ isPlaying, loadProgress, indexProgress, failure, isTracing = false }: Frame): boolean {
-  return isPlaying || isTracing || loadProgress !== undefined || (indexProgress !== undefined && failure === undefined);
+function isInProgress({ isPlaying, loadProgress, indexProgress, runError, isTracing = false }: Frame): boolean {
+  return (
+    isPlaying || isTracing || loadProgress !== undefined || (indexProgress !== undefined && runError === undefined)
+  );
 }
 
 /** Pulls one frame per screen refresh for as long as anything may change. Returns a function that stops the loop. */

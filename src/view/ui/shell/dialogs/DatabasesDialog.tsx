@@ -23,7 +23,7 @@ import { READ_POLICY_LABELS } from "../../../narration/events/commandText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { copyToClipboard } from "../../shared/controls/clipboard.ts";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 
 const groups: readonly (readonly [WriteTopology, string])[] = [
   ["leader", "One leader"],
@@ -160,7 +160,7 @@ function CopyAll({ text }: { readonly text: string }) {
 
 /** Shows the equivalents of the current settings in real databases, and their common pitfalls. */
 export default function DatabasesDialog() {
-  const config = useView((state) => state.config);
+  const config = useViewState((state) => state.config);
   if (config === undefined) return null;
   const { cluster } = config;
   const preset = findMatchingPreset(config);

@@ -1,6 +1,6 @@
 import ImportDialog from "../../files/importVectors/ImportDialog.tsx";
 import { StageClusterDialog } from "../../shared/clusterForm/StageClusterDialog.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { LessonsDialog } from "../../teaching/catalog/LessonsDialog.tsx";
 import LessonEditorDialog from "../../teaching/lessonEditor/LessonEditorDialog.tsx";
 import ShardScalingDialog from "../../views/cluster/shards/ShardScalingDialog.tsx";
@@ -24,7 +24,7 @@ import { VerdictsDialog } from "./VerdictsDialog.tsx";
  * it.
  */
 export default function Dialogs() {
-  const openDialog = useView((state) => state.dialog);
+  const openDialog = useViewState((state) => state.dialog);
   switch (openDialog?.kind) {
     case "keys":
       return <ShortcutsDialog />;

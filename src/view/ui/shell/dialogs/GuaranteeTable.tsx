@@ -8,7 +8,7 @@ import {
 import { GUARANTEE_TITLES } from "../../../../model/protocol/guarantees/verdict.ts";
 import { RAFT_RULE_LABELS } from "../../../narration/events/commandText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 
 /** The read policy table seems to contradict the textbooks, whose result is about leaderless quorums. */
 const LEADER_QUORUM_NOTE =
@@ -90,7 +90,7 @@ function VoidedList({ heading, list }: { readonly heading: string; readonly list
 /** Shows which guarantees hold for each mode, read policy, disabled safety rule and fault. */
 export function GuaranteeTable() {
   const { modes, reads, controller, leaderless, regional, rules, faults } = useMemo(buildGuaranteeTables, []);
-  const isAppointed = useView(selectHasController);
+  const isAppointed = useViewState(selectHasController);
   const controllerGrid = <Grid caption="With a controller" grid={controller} />;
   // The other tables would be mistaken for claims about this cluster.
   if (isAppointed) return controllerGrid;

@@ -4,7 +4,7 @@ import { millis, toMillis } from "../../../../base/units.ts";
 import type { Command } from "../../../../model/protocol/commands.ts";
 import { inMillis, LIMITS } from "../../../../model/protocol/config/limits.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { selectClusterKindText } from "../../../store/clusterKindText.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
@@ -12,7 +12,7 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { submitFormCommand } from "../panels/settings/NumberSettingField.tsx";
 
 /** Simulated time between a lying disk's confirmation and the actual write. */
@@ -24,7 +24,7 @@ interface PartProps {
 
 function ProcessFaults({ replica: { replicaId, alive, conditions } }: PartProps) {
   const services = useServices();
-  const { refusal } = useView(selectClusterKindText);
+  const { refusal } = useViewState(selectClusterKindText);
   const [pause, setPause] = useState(2_000);
   const { paused, slowFactor, refusesWrites } = conditions;
   const submit = (command: Command) => submitFormCommand(services, command);
@@ -120,12 +120,12 @@ function DiskFaults({ replica: { replicaId, conditions, disk } }: PartProps) {
 
 /** The dialog for the faults of one replica's machine: speed, pause, clock and disk. */
 export function MachineFaultsDialog({ replicaId }: { readonly replicaId: ReplicaId }) {
-  const replica = useView((state) => state.replicas.find((summary) => summary.replicaId === replicaId));
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const replica = useViewState((state) => state.replicas.find((summary) => summary.replicaId === replicaId));
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
   if (replica === undefined) return null;
   return (
     <DialogFrame
-      title={`Faults of ${shownName(replicaId)}`}
+      title={`Faults of ${displayName(replicaId)}`}
       description={`These faults affect ${isSharded ? "this replica’s machine" : "only this replica"} and apply immediately. All except a pause survive a restart.`}
     >
       <ProcessFaults replica={replica} />

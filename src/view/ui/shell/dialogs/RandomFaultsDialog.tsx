@@ -10,7 +10,7 @@ import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
-import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { submitFormCommand } from "../panels/settings/NumberSettingField.tsx";
 
 type FaultKind = RandomFault["kind"];
@@ -34,7 +34,7 @@ function createFault(kind: FaultKind, isSharded: boolean): RandomFault {
 const DEFAULT_TIMES = { every: seconds(10), lasts: seconds(4) };
 
 function ActivePlan({ isSharded, onEnd }: { readonly isSharded: boolean; readonly onEnd: () => void }) {
-  const gameDay = useView((state) => state.randomFaults);
+  const gameDay = useViewState((state) => state.randomFaults);
   if (gameDay === undefined) return <p className="note">Random faults are off.</p>;
   const { plan, faultCount } = gameDay;
   return (
@@ -52,9 +52,9 @@ function ActivePlan({ isSharded, onEnd }: { readonly isSharded: boolean; readonl
 export function RandomFaultsDialog() {
   const services = useServices();
   const close = useCloseDialog();
-  const activePlan = useView((state) => state.randomFaults?.plan);
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
-  const hasZones = useView(({ sharded }) => (sharded?.config.zones ?? []).length > 1);
+  const activePlan = useViewState((state) => state.randomFaults?.plan);
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
+  const hasZones = useViewState(({ sharded }) => (sharded?.config.zones ?? []).length > 1);
   const [{ byZone, ...draft }, setDraft] = useState<RandomFaultPlan>(
     activePlan ?? { fault: createFault("crash", isSharded), ...DEFAULT_TIMES },
   );

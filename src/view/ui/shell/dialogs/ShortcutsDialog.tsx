@@ -1,5 +1,5 @@
 import { Fragment } from "react";
-import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
+import { MAX_UI_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
@@ -8,7 +8,7 @@ import type { Action, ActionGroup } from "../../shared/actions/actionTypes.ts";
 import { formatShortcut, getActionName, whyActionUnavailable } from "../../shared/actions/performAction.ts";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";
-import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 const groups: readonly ActionGroup[] = ["Time", "Faults", "View", "Run"];
 
@@ -26,8 +26,8 @@ function formatActionShortcut({ id, key = "" }: Action): string {
 function selectRow(state: ViewState): KeyRow {
   const machines = isShardOverview(state) ? state.sharded?.machines.length : undefined;
   const count =
-    machines ?? state.membership?.members.voters.at(-1) ?? state.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
-  const key = `1 – ${Math.min(count, MAX_INTERFACE_REPLICAS)}`;
+    machines ?? state.membership?.members.voters.at(-1) ?? state.config?.cluster.replicaCount ?? MAX_UI_REPLICAS;
+  const key = `1 – ${Math.min(count, MAX_UI_REPLICAS)}`;
   return { key, name: machines === undefined ? "Select a replica" : "Select a machine" };
 }
 
@@ -44,8 +44,8 @@ function buildRows(group: ActionGroup, state: ViewState): readonly KeyRow[] {
 
 export function ShortcutsDialog() {
   const { store } = useServices();
-  const sections = useEqualView((state) => groups.map((group) => ({ group, rows: buildRows(group, state) })));
-  const hasSingleKeyShortcuts = useView((state) => state.hasSingleKeyShortcuts);
+  const sections = useEqualViewState((state) => groups.map((group) => ({ group, rows: buildRows(group, state) })));
+  const hasSingleKeyShortcuts = useViewState((state) => state.hasSingleKeyShortcuts);
   // Focus the dialog rather than the switch, or pressing Space to scroll would disable the shortcuts.
   return (
     <DialogFrame title="Keyboard shortcuts" wide focus="dialog">

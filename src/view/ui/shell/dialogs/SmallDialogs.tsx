@@ -14,7 +14,7 @@ import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
-import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { SeedForm } from "../panels/settings/RunSection.tsx";
 
 export function AboutDialog() {
@@ -41,7 +41,7 @@ export function AboutDialog() {
 export function SeedDialog() {
   const services = useServices();
   const close = useCloseDialog();
-  const config = useView(configForNewRun);
+  const config = useViewState(configForNewRun);
   if (config === undefined) return null;
   const start = async (seed: number) => {
     close();
@@ -85,7 +85,7 @@ function ResizeOption({
 export function NewRunDialog({ change }: { readonly change: RunProposal }) {
   const services = useServices();
   const close = useCloseDialog();
-  const facts = useView(useShallow(selectMembershipMenuState));
+  const facts = useViewState(useShallow(selectMembershipMenuState));
   const { replicaCount: count, sentence } = change;
   const resize =
     count === undefined ? undefined : buildResizeItem(facts, count, services.frames.latest?.replicas.length ?? 0);

@@ -20,7 +20,7 @@ import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
-import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
 import { AllCounters } from "../../views/cluster/storyPanel/Counters.tsx";
 import { GuaranteeTable } from "./GuaranteeTable.tsx";
@@ -57,14 +57,14 @@ interface VerdictRowProps {
   /** Acknowledged writes that some disk still has, but that the leader's log will replace. */
   readonly doomedCount: number;
   /** The number of client responses that were missing an acknowledged write. */
-  readonly stale: number;
+  readonly staleCount: number;
   readonly onShow: () => void;
 }
 
-function VerdictRow({ verdict, doomedCount, stale, onShow }: VerdictRowProps) {
+function VerdictRow({ verdict, doomedCount, staleCount, onShow }: VerdictRowProps) {
   const status = getStatus(verdict);
   const { at, message, name } = verdict;
-  const staleText = describeStaleAnswers(verdict, stale);
+  const staleText = describeStaleAnswers(verdict, staleCount);
   const Icon = STATUS_ICONS[status];
   const colour = status === "broken" ? "lost" : "";
   return (
@@ -104,9 +104,9 @@ function rankOf(verdict: Verdict): number {
 function VerdictList() {
   const services = useServices();
   const close = useCloseDialog();
-  const verdicts = useView((state) => state.verdicts);
-  const doomedCount = useView((state) => state.doomedWrites);
-  const stale = useView((state) => state.searchQuality?.stale ?? 0);
+  const verdicts = useViewState((state) => state.verdicts);
+  const doomedCount = useViewState((state) => state.doomedWrites);
+  const stale = useViewState((state) => state.searchQuality?.stale ?? 0);
   const rewindTo = (verdict: Verdict) => {
     close();
     void showViolation(services, verdict);
@@ -120,7 +120,7 @@ function VerdictList() {
             key={verdict.name}
             verdict={verdict}
             doomedCount={doomedCount}
-            stale={stale}
+            staleCount={stale}
             onShow={() => rewindTo(verdict)}
           />
         ))}
@@ -130,7 +130,7 @@ function VerdictList() {
 
 /** What the guarantees do not say about the requests. */
 function RequestOutcomes({ isGroupedByMode }: { readonly isGroupedByMode: boolean }) {
-  const text = useView((state) =>
+  const text = useViewState((state) =>
     [
       ...(isGroupedByMode ? [] : [describeFailedWrites]),
       describeFailedQueries,
@@ -140,7 +140,7 @@ function RequestOutcomes({ isGroupedByMode }: { readonly isGroupedByMode: boolea
       .flatMap((describe) => describe(state) ?? [])
       .join(" "),
   );
-  const isWithheld = useView(hasOpenQuestion);
+  const isWithheld = useViewState(hasOpenQuestion);
   if (isWithheld) return null;
   return (
     <>

@@ -16,7 +16,7 @@ import { useTheme } from "../../shared/browser/theme.ts";
 import { useFocusRecovery } from "../../shared/browser/useFocusRecovery.ts";
 import { useViewport } from "../../shared/browser/useViewport.ts";
 import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import LessonPlayer from "../../teaching/lessons/LessonPlayer.tsx";
 import PuzzlePanel from "../../teaching/puzzle/PuzzlePanel.tsx";
@@ -42,7 +42,7 @@ import { installEmbeddedInput } from "./embeddedInput.ts";
 /** The button for play and pause. It does not appear during a lesson, which has its own buttons. */
 function PlayButton() {
   const services = useServices();
-  const isPlaying = useView((state) => state.isPlaying);
+  const isPlaying = useViewState((state) => state.isPlaying);
   return (
     <Button className="play-button" kind="main" onClick={() => void performAction(actionById("playPause"), services)}>
       {isPlaying ? <Pause size={16} aria-hidden="true" /> : <Play size={16} aria-hidden="true" />}
@@ -58,8 +58,8 @@ function Narration({ isTaught, isSharded }: { readonly isTaught: boolean; readon
 }
 
 function MainView() {
-  const view = useView((state) => state.view);
-  const isOfShards = useView(isShardOverview);
+  const view = useViewState((state) => state.view);
+  const isOfShards = useViewState(isShardOverview);
   if (isDiagramName(view)) return <Diagram name={view} />;
   if (view === "map") return isOfShards ? <ShardMap /> : <EmbeddingMap />;
   return isOfShards ? <ShardGrid /> : <Stage />;
@@ -67,16 +67,16 @@ function MainView() {
 
 export default function EmbeddedApp() {
   const services = useServices();
-  const isTaught = useView(
+  const isTaught = useViewState(
     (state) => selectLessonProgress(state) !== undefined || state.loadingScenario?.lesson !== undefined,
   );
-  const isPuzzle = useView(isPuzzleOpen);
+  const isPuzzle = useViewState(isPuzzleOpen);
   // A history is of no use without reads and writes, so its Write panel takes the place of the story.
-  const isWriting = useView(({ layout }) => layout.sidePanel === "write");
-  const isMap = useView(({ view }) => view === "map");
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
-  const isOfShards = useView(isShardOverview);
-  useRootAttribute("computing", useView(isComputingRun) ? "" : undefined);
+  const isWriting = useViewState(({ layout }) => layout.sidePanel === "write");
+  const isMap = useViewState(({ view }) => view === "map");
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
+  const isOfShards = useViewState(isShardOverview);
+  useRootAttribute("computing", useViewState(isComputingRun) ? "" : undefined);
   const [fullPageUrl] = useState(() => toFullPageUrl(location.href));
   useTheme();
   useFocusRecovery([isMap, isOfShards, isWriting].join());

@@ -3,20 +3,20 @@
 import { OctagonAlert } from "lucide-react";
 import { useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { type Failure, WORKER_ENDED } from "../../../../model/protocol/frame.ts";
+import { type RunError, WORKER_ENDED } from "../../../../model/protocol/frame.ts";
 import { restartRun } from "../../../controllers/runLifecycle.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { copyToClipboard } from "../../shared/controls/clipboard.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** Formats the seed, time, replica and stack trace for a bug report. */
-function formatFailureDetails({ replicaId, at, seed, message, trace }: Failure): string {
-  const subject = replicaId === undefined ? "the event loop" : shownName(replicaId);
+function formatFailureDetails({ replicaId, at, seed, message, trace }: RunError): string {
+  const subject = replicaId === undefined ? "the event loop" : displayName(replicaId);
   return [`Replicascope: ${subject} failed at virtual ${formatClock(at)}, seed ${seed}`, message, ...trace].join("\n");
 }
 
-function CopyButton({ failure }: { readonly failure: Failure }) {
+function CopyButton({ failure }: { readonly failure: RunError }) {
   const [label, setLabel] = useState("Copy details");
   const copy = async () => {
     try {
@@ -31,9 +31,9 @@ function CopyButton({ failure }: { readonly failure: Failure }) {
 
 export function FailureBanner() {
   const services = useServices();
-  const failure = useView((state) => state.failure);
+  const failure = useViewState((state) => state.runError);
   if (failure === undefined) return null;
-  const subject = failure.replicaId === undefined ? "The event loop" : `Replica ${shownName(failure.replicaId)}`;
+  const subject = failure.replicaId === undefined ? "The event loop" : `Replica ${displayName(failure.replicaId)}`;
   return (
     <section className="failure stack raised rounded pad-y-3 pad-x-4" role="alert" aria-labelledby="failure-title">
       <h2 className="large" id="failure-title">

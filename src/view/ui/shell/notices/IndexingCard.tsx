@@ -4,7 +4,7 @@ import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { ProgressCard } from "./ProgressCard.tsx";
 
 /** Cancels the pending change if possible. Otherwise removes the indexes, so that the run uses exact search. */
@@ -19,9 +19,9 @@ async function cancelIndexing(services: AppServices, canCancel: boolean): Promis
 
 export default function IndexingCard() {
   const services = useServices();
-  const progress = useView((state) => state.indexProgress);
+  const progress = useViewState((state) => state.indexProgress);
   // While a run is loading, its own progress card has the Cancel button.
-  const isOpening = useView((state) => state.loadProgress !== undefined);
+  const isOpening = useViewState((state) => state.loadProgress !== undefined);
   if (progress === undefined) return null;
   const { done, total, canCancel } = progress;
   const text = `${formatCount(done)} of ${formatCount(total)} items`;

@@ -85,7 +85,7 @@ function hasContextChanged(next: ViewState, before: ViewState): boolean {
 /** The story as shown on the page. Empty in a presented lesson or puzzle, which announces its own text. */
 function getStoryText(state: ViewState): string {
   const story = state.isPresenting && hasLessonText(state) ? undefined : getCurrentStory(state);
-  return story === undefined ? "" : [story.sentence, story.reason, story.question].filter(Boolean).join(" ");
+  return story === undefined ? "" : [story.headline, story.reason, story.question].filter(Boolean).join(" ");
 }
 
 /** The shard overview has no event list. */
@@ -98,19 +98,19 @@ export function LiveRegion() {
   const { store } = useServices();
   const [text, setText] = useState("");
   useEffect(() => {
-    let heardTo = store.getState().feed.at(-1)?.sequence ?? -1;
+    let heardTo = store.getState().eventFeed.at(-1)?.sequence ?? -1;
     let historyKey = getHistoryKey(store.getState());
     let requests: UserRequests = store.getState();
     let storyText = getStoryText(store.getState());
     const announced = new Set<ReplicaId>();
     const timer = setInterval(() => {
-      const { feed, receipts, searches } = store.getState();
+      const { eventFeed, receipts, searches } = store.getState();
       const newKey = getHistoryKey(store.getState());
-      const newest = feed.at(-1)?.sequence ?? heardTo;
+      const newest = eventFeed.at(-1)?.sequence ?? heardTo;
       const isSame = newKey === historyKey;
       const keyEvents =
         isSame && isEventListOpen(store.getState())
-          ? filterAnnounceableEvents(findKeyEventsSince(feed, heardTo), announced)
+          ? filterAnnounceableEvents(findKeyEventsSince(eventFeed, heardTo), announced)
           : [];
       const [before, after] = [requests, { receipts, searches, eventsAtRisk: selectEventsAtRisk(store.getState()) }];
       historyKey = newKey;

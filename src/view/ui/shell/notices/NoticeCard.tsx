@@ -7,7 +7,7 @@ import { NOTICE_DURATION_MS, type Notice } from "../../../store/notices/noticeSt
 import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 
@@ -34,12 +34,12 @@ function NoticeText({ notice: { text, action } }: { readonly notice: Notice }) {
 
 export function NoticeCard() {
   const services = useServices();
-  const notice = useView((state) => state.notice);
-  const dismiss = useView((state) => state.dismissNotice);
+  const notice = useViewState((state) => state.notice);
+  const dismiss = useViewState((state) => state.dismissNotice);
   const [isRead, setRead] = useState(false);
   useRootAttribute("notice", notice === undefined ? undefined : "");
   // The script has already ended by itself, so the offer to end it is no longer valid.
-  const isOutdated = useView(({ extent }) => notice?.action === "endScript" && extent.scriptEnd === undefined);
+  const isOutdated = useViewState(({ extent }) => notice?.action === "endScript" && extent.scriptEnd === undefined);
   useEffect(() => {
     if (isOutdated) dismiss();
   }, [isOutdated, dismiss]);

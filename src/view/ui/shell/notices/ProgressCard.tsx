@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { formatElapsed } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 interface ProgressCardProps {
   /** A name such as "Computing a run". Screen readers announce only this, not each step of the progress. */
@@ -40,7 +40,7 @@ export function ProgressCard({ name, verb, text, completed, total, progressLabel
 /** The card with the progress of a run that is being computed before it opens; empty otherwise. */
 export function RunLoadingCard() {
   const services = useServices();
-  const progress = useView((state) => state.loadProgress);
+  const progress = useViewState((state) => state.loadProgress);
   if (progress === undefined) return null;
   const { reachedAt, end } = progress;
   const text = `${formatElapsed(reachedAt)} of ${formatElapsed(end)}`;

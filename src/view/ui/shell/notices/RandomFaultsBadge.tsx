@@ -3,13 +3,13 @@
 import { formatDuration } from "../../../../base/formatTime.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { describeRandomFault } from "../../../narration/events/commandText.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** Clicking the badge stops the faults. */
 export function RandomFaultsBadge() {
   const services = useServices();
-  const gameDay = useView((state) => state.randomFaults);
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const gameDay = useViewState((state) => state.randomFaults);
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
   if (gameDay === undefined) return null;
   const { plan, faultCount } = gameDay;
   const description = `${faultCount} so far: ${describeRandomFault(plan, isSharded)} every ${formatDuration(plan.every)}`;

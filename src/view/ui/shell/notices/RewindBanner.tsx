@@ -5,14 +5,14 @@ import { formatClock } from "../../../../base/formatTime.ts";
 import { returnToLive } from "../../../controllers/guarantees/showViolation.ts";
 import { describeGuarantee } from "../../../narration/guarantees/guaranteeText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** Names the violated guarantee, and offers a button that returns to the user's previous position. */
 export function RewindBanner() {
   const services = useServices();
-  const shownViolation = useView((state) => state.shownViolation);
-  const isAtViolation = useView((state) => state.virtualNow === state.shownViolation?.at && !state.isPlaying);
-  const message = useView(
+  const shownViolation = useViewState((state) => state.shownViolation);
+  const isAtViolation = useViewState((state) => state.virtualNow === state.shownViolation?.at && !state.isPlaying);
+  const message = useViewState(
     ({ verdicts, shownViolation: violation }) => verdicts.find(({ name }) => name === violation?.verdict)?.message,
   );
   const button = useRef<HTMLButtonElement>(null);

@@ -4,12 +4,12 @@ import { useState } from "react";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** Renders nothing if no scenario is loaded or the user has hidden the card. */
 export function ScenarioCard() {
   const services = useServices();
-  const scenario = useView((state) => (state.isScenarioCardHidden ? undefined : state.scenario));
+  const scenario = useViewState((state) => (state.isScenarioCardHidden ? undefined : state.scenario));
   const [isOpen, setOpen] = useState(false);
   if (scenario === undefined) return null;
   const hide = () => services.store.getState().hideScenarioCard();

@@ -2,7 +2,7 @@ import { isWatchingDrillRun } from "../../../store/layout/layers.ts";
 import { hasLessonText } from "../../../store/lessons/lessonText.ts";
 import { isPageView } from "../../../store/views.ts";
 import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { NoticeCard } from "./NoticeCard.tsx";
 import { RunLoadingCard } from "./ProgressCard.tsx";
 import { RewindBanner } from "./RewindBanner.tsx";
@@ -13,12 +13,12 @@ const IndexingCard = lazyComponent("The indexing progress", () => import("./Inde
 
 /** Messages and progress beside the stage, of which only one is visible at a time. */
 export function StageCards() {
-  const showsViolation = useView((state) => state.shownViolation !== undefined);
-  const hasNotice = useView((state) => state.notice !== undefined);
-  const isOpening = useView((state) => state.loadProgress !== undefined);
-  const isIndexing = useView((state) => state.indexProgress !== undefined);
-  const isLesson = useView(hasLessonText);
-  const hidesScenario = useView((state) => isPageView(state.view) || isWatchingDrillRun(state));
+  const showsViolation = useViewState((state) => state.shownViolation !== undefined);
+  const hasNotice = useViewState((state) => state.notice !== undefined);
+  const isOpening = useViewState((state) => state.loadProgress !== undefined);
+  const isIndexing = useViewState((state) => state.indexProgress !== undefined);
+  const isLesson = useViewState(hasLessonText);
+  const hidesScenario = useViewState((state) => isPageView(state.view) || isWatchingDrillRun(state));
   const isFree = !showsViolation && !isOpening && !isIndexing;
   return (
     <div className="stage-notes">

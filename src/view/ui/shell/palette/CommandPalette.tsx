@@ -10,7 +10,7 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
 import { ACTIONS } from "../../shared/actions/actions.ts";
 import { takeBufferedTyping } from "../../shared/actions/typeAheadBuffer.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import type { Match } from "../../teaching/glossary/rankMatches.ts";
 import { SEARCH_ADVICE } from "../../teaching/glossary/searchGlossary.ts";
 import { buildPaletteGroups, type PaletteGroup, searchPalette } from "./paletteGroups.ts";
@@ -60,8 +60,8 @@ export default function CommandPalette({ onClose }: { readonly onClose: () => vo
   const [query, setQuery] = useState("");
   const input = useRef<HTMLInputElement>(null);
   const returnsFocus = useRef(true);
-  const itemsKey = useView(selectItemsKey);
-  const example = useView(isShardOverview) ? "isolate m2" : "isolate r2";
+  const itemsKey = useViewState(selectItemsKey);
+  const example = useViewState(isShardOverview) ? "isolate m2" : "isolate r2";
   // biome-ignore lint/correctness/useExhaustiveDependencies(itemsKey): it stands for the state that is read here.
   const groups = useMemo(
     () => buildPaletteGroups(services.store.getState(), services.frames.latest),

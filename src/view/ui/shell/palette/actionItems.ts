@@ -4,7 +4,7 @@ import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { buildClusterMembershipItems } from "../../../controllers/membership/membershipMenu.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { canRemoveMachine } from "../../../narration/shards/rebalancePlan.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
 import { isAwaitingGuess, isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
@@ -118,7 +118,7 @@ function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly Pa
           const extra = selectSupports(state, "timeOut") ? [] : [timeOutEntry(replica, state)];
           return flattenMenu(
             [...buildReplicaMenu(replica.replicaId, state, frame), extra],
-            shownName(replica.replicaId),
+            displayName(replica.replicaId),
           );
         })
         .toSorted((a, b) => Number(a.unavailableReason !== undefined) - Number(b.unavailableReason !== undefined)),
@@ -151,7 +151,7 @@ function buildRegionItems(state: ViewState): readonly PaletteItem[] {
 
 export function buildActionItems(state: ViewState, frame: Frame | undefined): readonly PaletteItem[] {
   const waitReason = isAwaitingGuess(state) ? "Answer the lesson’s question first." : undefined;
-  const unavailable = state.failure === undefined ? waitReason : UNAVAILABLE.noRun;
+  const unavailable = state.runError === undefined ? waitReason : UNAVAILABLE.noRun;
   const fromMenus = [...buildMenuItems(state, frame), ...buildRegionItems(state), ...buildControllerItems(state)];
   return [
     ...ACTION_IDS.flatMap((id) => buildRegisteredItems(actionById(id), state)),

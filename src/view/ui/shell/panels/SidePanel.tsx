@@ -9,7 +9,7 @@ import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import "./panels.css";
 
 const SearchPanel = lazyComponent("The search", () => import("./search/SearchPanel.tsx"));
@@ -30,12 +30,12 @@ const PANELS: Readonly<Record<PanelName, { readonly title: string; readonly Body
 
 export function SidePanel(): ReactNode {
   const { store } = useServices();
-  const { title, Body } = PANELS[useView((state) => (isShardOverview(state) ? "search" : state.panel))];
-  const isPartition = useView(({ panelCover }) => panelCover?.kind === "partitionForm");
-  const inspected = useView(selectInspected);
+  const { title, Body } = PANELS[useViewState((state) => (isShardOverview(state) ? "search" : state.panel))];
+  const isPartition = useViewState(({ panelCover }) => panelCover?.kind === "partitionForm");
+  const inspected = useViewState(selectInspected);
   const isCovered = isPartition || inspected !== undefined;
-  const isOpen = useView(({ layout }) => layout.sidePanel !== undefined);
-  const returnsToPanel = useView(({ panelMode }) => panelMode !== "closed") && inspected !== undefined;
+  const isOpen = useViewState(({ layout }) => layout.sidePanel !== undefined);
+  const returnsToPanel = useViewState(({ panelMode }) => panelMode !== "closed") && inspected !== undefined;
   const close = (): void => (isCovered ? store.getState().uncoverPanel() : store.getState().closePanel());
   const [isEnlarged, setEnlarged] = useState(false);
   if (isEnlarged && !isOpen) setEnlarged(false);

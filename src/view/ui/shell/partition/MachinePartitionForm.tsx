@@ -9,7 +9,7 @@ import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { summarizeController, supposeShardedController } from "../../../store/shards/shardedController.ts";
 import { findPartitionSides, withAttachedClients } from "../../../store/shards/shardedSelectors.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { PartitionFormLayout, type PartitionFormProps } from "./PartitionFormLayout.tsx";
 import { findWritableShards } from "./partitionOutlook.ts";
 import { listControllerParts } from "./partitionSides.ts";
@@ -41,10 +41,10 @@ function listPresets(ids: readonly MachineId[]): readonly MachinePreset[] {
 }
 
 export function MachinePartitionForm(props: PartitionFormProps): ReactNode {
-  const sharded = useView((state) => state.sharded);
-  const cluster = useView((state) => state.config?.cluster);
-  const clients = useView((state) => state.clients);
-  const isPuzzle = useView(isPuzzleOpen);
+  const sharded = useViewState((state) => state.sharded);
+  const cluster = useViewState((state) => state.config?.cluster);
+  const clients = useViewState((state) => state.clients);
+  const isPuzzle = useViewState(isPuzzleOpen);
   const [chosenMachines, setOff] = useState<readonly MachineId[]>();
   const controller = sharded && summarizeController(sharded);
   const parts = listControllerParts(controller);

@@ -1,13 +1,13 @@
 import { type ReactNode, useState } from "react";
 import { type Address, CONTROLLER, isReplica } from "../../../../base/ids.ts";
 import { listOwnMembers } from "../../../../model/protocol/controller/controllerMembers.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { findMemberRole } from "../../../store/controller/controllerStatusText.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { isVotingMember } from "../../../store/membership/membershipView.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { describeControlledSide } from "./controllerOutlook.ts";
 import { PartitionFormLayout, type PartitionFormProps } from "./PartitionFormLayout.tsx";
 import { describePartitionSide } from "./partitionOutlook.ts";
@@ -39,7 +39,7 @@ function useSides(
   presets: readonly PartitionPreset[],
   isPuzzle: boolean,
 ): readonly [sides: Sides, presetId: string | undefined, choose: (choice: Sides | string) => void] {
-  const groups = useView((state) => state.groups);
+  const groups = useViewState((state) => state.groups);
   const [choice, setChoice] = useState<Sides | string>();
   const findSides = (presetId: string | undefined): Sides | undefined =>
     presets.find(({ id }) => id === presetId)?.sides;
@@ -90,7 +90,7 @@ function describeMember(address: Address, { replicas, clients, controller, metad
   const ownMember = listOwnMembers(controller?.group).find((member) => member.address === address);
   if (ownMember !== undefined) return ownMember.status;
   const client = clients.find(({ clientId }) => clientId === address);
-  if (client !== undefined) return `near ${shownName(client.homeReplica)}`;
+  if (client !== undefined) return `near ${displayName(client.homeReplica)}`;
   const replica = replicas.find(({ replicaId }) => replicaId === address);
   if (replica?.membership === "removed") return "removed";
   if (replica === undefined || !replica.alive) return "down";
@@ -146,14 +146,14 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
 
 /** Lets the user assign each replica and client to a side of a partition, and previews what each side could do. */
 export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
-  const replicas = useView((state) => state.replicas);
-  const clients = useView((state) => state.clients);
-  const controller = useView((state) => state.controller);
-  const metadataLeader = useView((state) => state.metadata?.group.leader);
+  const replicas = useViewState((state) => state.replicas);
+  const clients = useViewState((state) => state.clients);
+  const controller = useViewState((state) => state.controller);
+  const metadataLeader = useViewState((state) => state.metadata?.group.leader);
   const members = { replicas, clients, controller, metadataLeader };
-  const cluster = useView((state) => state.config?.cluster);
-  const isPuzzle = useView(isPuzzleOpen);
-  const hasStage = useView(({ view }) => view === "stage");
+  const cluster = useViewState((state) => state.config?.cluster);
+  const isPuzzle = useViewState(isPuzzleOpen);
+  const hasStage = useViewState(({ view }) => view === "stage");
   const presets = [
     ...buildRegionPresets(members, cluster?.regions ?? [], cluster?.controller?.region),
     ...buildPartitionPresets(members),

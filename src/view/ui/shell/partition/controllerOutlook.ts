@@ -9,7 +9,7 @@ import { conditionOf } from "../../../../model/protocol/controller/controllerMem
 import { predictController } from "../../../../model/protocol/controller/controllerPrediction.ts";
 import { mayDropFollowers, quorumRulesAmong } from "../../../../model/protocol/replication/quorumRules.ts";
 import { countGuaranteedCopies } from "../../../../model/protocol/replication/quorumSizes.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { findLeaders } from "../../../store/clusterSelectors.ts";
 import { describeControllerFault } from "../../../store/controller/controllerStatusText.ts";
@@ -42,7 +42,7 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
     if (!rules.canAcknowledge(leader, running, storingIds)) return tooFewText;
     const missing = inSync.filter((id) => !storingIds.includes(id));
     return missing.length === 0
-      ? `writes continue on ${shownName(leader)}`
+      ? `writes continue on ${displayName(leader)}`
       : `writes resume once ${formatNames(missing)} ${missing.length === 1 ? "has" : "have"} left the in-sync set`;
   }
   // A replica that rejects replicated writes still stores its own as the leader.
@@ -50,7 +50,7 @@ function describeConnectedSide({ config, members, onSide, controller }: SideFact
   const isLeaderSilent =
     !running.includes(leader) && members.some(({ replicaId, alive }) => replicaId === leader && alive);
   if (successors.length > 0 && isLeaderSilent && config.controller?.client === "sticky")
-    return `the controller appoints a new leader, but the clients stay with ${shownName(leader)}, so writes stop`;
+    return `the controller appoints a new leader, but the clients stay with ${displayName(leader)}, so writes stop`;
   if (successors.some((id) => inSync.includes(id))) return "writes resume once the controller appoints a new leader";
   if (successors.length > 0) return "writes resume after an unclean election, which can lose acknowledged writes";
   return running.some((id) => controller.eligible.includes(id))
@@ -68,7 +68,7 @@ function describeDisconnectedSide({ config, members, onSide, controller }: SideF
       : `while the controller ${condition === "noMajority" ? "has no majority" : describeControllerFault(condition)}`;
   if (leader === undefined) return `writes stop, because no leader can be appointed ${causeText}`;
   const { replicaId, awaited } = leader;
-  const name = shownName(replicaId);
+  const name = displayName(replicaId);
   const rules = quorumRulesAmong(config, listReplicaIds(members), { controller, awaited });
   if (running.length <= minFollowersOf(config)) return describeMinFollowers(config);
   const mustDrop = !rules.canAcknowledge(replicaId, running, storingIds);

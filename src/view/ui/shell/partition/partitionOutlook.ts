@@ -16,7 +16,7 @@ import {
 } from "../../../../model/protocol/replication/quorumRules.ts";
 import { countGuaranteedCopies, countVotesToElect } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatReplicaNames, formatStageNames } from "../../../narration/storyPhrases.ts";
 import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
@@ -55,7 +55,7 @@ const describeLeaderBasedSide: DescribeSide = (config, rules, { running, storing
   }
   if (!canAcknowledge) return "can neither elect a leader nor acknowledge writes";
   if (leader === undefined) return "cannot elect a leader, so writes stop";
-  const name = shownName(leader);
+  const name = displayName(leader);
   if (!rules.canKeepLeading(storingIds)) return `cannot elect a leader, and ${name} will step down, so writes stop`;
   if (!hasClient) return `cannot elect a leader, but ${name} still acts as leader, with no clients`;
   return `cannot elect a leader, but ${name} still acknowledges writes${mayDegrade(config) ? " in degraded mode" : ""}`;

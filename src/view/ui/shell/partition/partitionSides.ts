@@ -5,7 +5,7 @@ import type { Region } from "../../../../model/protocol/config/config.ts";
 import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
 import { listOwnMembers } from "../../../../model/protocol/controller/controllerMembers.ts";
 import { countVotesToElect } from "../../../../model/protocol/replication/quorumSizes.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { currentLeader, isClientInRegion } from "../../../store/clusterSelectors.ts";
 import { filterVoters } from "../../../store/membership/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../../../store/runState.ts";
@@ -119,7 +119,7 @@ export function buildPartitionPresets(members: Participants): readonly Partition
   const hasNoLeader = leaderReplica === undefined;
   const leader = (leaderReplica ?? filterVoters(members.replicas).find(({ alive }) => alive) ?? members.replicas[0])
     ?.replicaId;
-  const leaderName = hasNoLeader && leader !== undefined ? shownName(leader) : "Leader";
+  const leaderName = hasNoLeader && leader !== undefined ? displayName(leader) : "Leader";
   const total = filterVoters(members.replicas).length;
   const isLeader = (address: Address) => address === leader;
   const homeOf = (address: Address) =>

@@ -7,7 +7,9 @@ import { REGION_PRESETS } from "./regionPresets.ts";
 import { describeFailoverTime, estimateWriteLatency, isRiskyRegion, survivesRegionOutage } from "./regionTradeOffs.ts";
 
 function formatRegions(rows: readonly RegionRow[]): string {
-  return rows.length === 0 ? "identical links" : rows.map(({ name, replicas }) => `${name} ${replicas}`).join(", ");
+  return rows.length === 0
+    ? "identical links"
+    : rows.map(({ name, replicaCount }) => `${name} ${replicaCount}`).join(", ");
 }
 
 /** Every preset has its leader in the first region. */

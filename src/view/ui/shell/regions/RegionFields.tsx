@@ -1,7 +1,7 @@
 /** Fields for a custom region layout: locations, replica counts and round-trip times. */
 import { Plus, X } from "lucide-react";
 import { regionPairKey } from "../../../../data/scenarios/config/buildConfig.ts";
-import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
+import { MAX_UI_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
@@ -21,7 +21,7 @@ interface RegionFieldsProps {
   readonly onChange: (draft: RegionDraft) => void;
 }
 
-const counts = Array.from({ length: MAX_INTERFACE_REPLICAS }, (_, index) => String(index + 1));
+const counts = Array.from({ length: MAX_UI_REPLICAS }, (_, index) => String(index + 1));
 
 /** Places with measured distances that no other region in the dialog uses. */
 function listUnusedRegions(rows: readonly RegionRow[], currentName?: string): readonly string[] {
@@ -59,9 +59,9 @@ function Row({ draft, onChange, index, row }: RowProps) {
       />
       <SelectField
         label={`Replicas in ${row.name}`}
-        value={String(row.replicas)}
+        value={String(row.replicaCount)}
         choices={counts}
-        onChoose={(replicas) => onChange(withRow(draft, index, { ...row, replicas: Number(replicas) }))}
+        onChoose={(replicas) => onChange(withRow(draft, index, { ...row, replicaCount: Number(replicas) }))}
       />
       {draft.rows.length === 1 ? null : (
         <IconButton name={`Remove ${row.name}`} Icon={X} onClick={() => onChange(withoutRow(draft, index))} />
@@ -112,7 +112,7 @@ export function RegionFields({ draft, onChange }: RegionFieldsProps) {
       </ul>
       <div className="gap-4 row wrap justify-between">
         {rows.length >= MAX_DRAFT_REGIONS || next === undefined ? null : (
-          <Button onClick={() => onChange({ ...draft, rows: [...rows, { name: next, replicas: 1 }] })}>
+          <Button onClick={() => onChange({ ...draft, rows: [...rows, { name: next, replicaCount: 1 }] })}>
             <Plus size={16} aria-hidden="true" />
             Add a region
           </Button>

@@ -4,7 +4,7 @@
 import { useRef, useState } from "react";
 import { nameOf } from "../../../../base/ids.ts";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
-import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../../model/protocol/config/config.ts";
+import { kindOfCluster, MAX_UI_REPLICAS, type RunConfig } from "../../../../model/protocol/config/config.ts";
 import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
 import { CLUSTER_KIND_TEXT } from "../../../store/clusterKindText.ts";
 import { formatLatency, formatList } from "../../../store/format.ts";
@@ -14,7 +14,7 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { Section } from "../../shared/controls/Section.tsx";
-import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { PresetTable } from "./PresetTable.tsx";
 import { RegionFields } from "./RegionFields.tsx";
 import { applyRegionDraft, countDraftReplicas, type RegionDraft, regionDraftFromConfig } from "./regionDraft.ts";
@@ -40,7 +40,7 @@ function WriteCosts({ plannedConfig }: { readonly plannedConfig: RunConfig }) {
         ))}
       </ol>
       <p className="note">
-        The round trip from {CLUSTER_KIND_TEXT[kindOfCluster(plannedConfig.cluster)].writesAt} to the{" "}
+        The round trip from {CLUSTER_KIND_TEXT[kindOfCluster(plannedConfig.cluster)].writeTarget} to the{" "}
         {hasController(plannedConfig.cluster) ? "furthest in-sync" : "W-th nearest"} replica, not counting the client’s
         own round trip.
       </p>
@@ -86,7 +86,7 @@ function RegionsForm({ config, initialDraft }: RegionsFormProps) {
   const detailsRef = useRef<HTMLDetailsElement>(null);
   const [draft, setDraft] = useState(initialDraft);
   const total = countDraftReplicas(draft.rows);
-  const isTooMany = total > MAX_INTERFACE_REPLICAS;
+  const isTooMany = total > MAX_UI_REPLICAS;
   const plannedConfig = isTooMany ? undefined : applyRegionDraft(config, draft);
   const start = () => {
     if (focusInvalidField(detailsRef.current)) return;
@@ -100,7 +100,7 @@ function RegionsForm({ config, initialDraft }: RegionsFormProps) {
       <div className="overflow-auto dialog-rows stack gap-3">
         <PresetTable config={config} plannedConfig={plannedConfig} onChoose={setDraft} />
         {plannedConfig === undefined ? (
-          <FieldError>{`That makes ${total} replicas, but the browser version supports at most ${MAX_INTERFACE_REPLICAS}.`}</FieldError>
+          <FieldError>{`That makes ${total} replicas, but the browser version supports at most ${MAX_UI_REPLICAS}.`}</FieldError>
         ) : (
           <TradeOffs plannedConfig={plannedConfig} />
         )}
@@ -122,8 +122,10 @@ function RegionsForm({ config, initialDraft }: RegionsFormProps) {
 }
 
 export default function RegionsDialog() {
-  const config = useView(configForNewRun);
-  const leader = useView((state) => state.replicas.find(({ alive, role }) => alive && role === "leader")?.replicaId);
+  const config = useViewState(configForNewRun);
+  const leader = useViewState(
+    (state) => state.replicas.find(({ alive, role }) => alive && role === "leader")?.replicaId,
+  );
   const [first] = useState(() => (config === undefined ? undefined : regionDraftFromConfig(config, leader)));
   return (
     <DialogFrame

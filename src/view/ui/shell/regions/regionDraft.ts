@@ -11,13 +11,13 @@ import { DEFAULT_NETWORK } from "../../../../model/protocol/config/defaults.ts";
 import { suggestTimings } from "../../../../model/protocol/config/timeouts.ts";
 import { meanLatency } from "../../../../model/protocol/network/latency.ts";
 import { regionRoundTrips } from "../../../../model/protocol/network/roundTrips.ts";
-import { fitController } from "../../../store/controller/fitController.ts";
+import { adaptController } from "../../../store/controller/fitController.ts";
 import { createPatchedRun } from "../../../store/runInputs.ts";
 import { INTRA_REGION_ROUND_TRIP_MS, measuredRoundTripMs } from "./awsRoundTrips.ts";
 
 export interface RegionRow {
   readonly name: string;
-  readonly replicas: number;
+  readonly replicaCount: number;
 }
 
 export interface RegionDraft {
@@ -46,12 +46,12 @@ export function listRegionPairs(rows: readonly RegionRow[]): readonly (readonly 
 }
 
 export function countDraftReplicas(rows: readonly RegionRow[]): number {
-  return rows.reduce((sum, { replicas }) => sum + replicas, 0);
+  return rows.reduce((sum, { replicaCount }) => sum + replicaCount, 0);
 }
 
 /** Creates a draft from [region, replica count] pairs. The leader starts in the first region. */
 export function createRegionDraft(...replicas: readonly (readonly [string, number])[]): RegionDraft {
-  const rows = replicas.map(([name, count]) => ({ name, replicas: count }));
+  const rows = replicas.map(([name, count]) => ({ name, replicaCount: count }));
   return { rows, overrides: {}, innerRoundTripMs: INTRA_REGION_ROUND_TRIP_MS, leader: rows[0]?.name ?? "" };
 }
 
@@ -71,7 +71,7 @@ export function regionDraftFromConfig({ cluster, network }: RunConfig, leader: R
   ]);
   const leaderRegion = regions.find(({ replicas }) => leader !== undefined && replicas.includes(leader)) ?? regions[0];
   return {
-    rows: regions.map(({ name, replicas }) => ({ name, replicas: replicas.length })),
+    rows: regions.map(({ name, replicas }) => ({ name, replicaCount: replicas.length })),
     overrides: Object.fromEntries(overrides),
     innerRoundTripMs: meanRoundTripMs(network.quality),
     leader: leaderRegion?.name ?? "",
@@ -88,12 +88,14 @@ function assignReplicas(rows: readonly RegionRow[], clients: number): readonly (
   const ids = replicaIds(countDraftReplicas(rows));
   const firstIndexes = rows.map((_row, index) => countDraftReplicas(rows.slice(0, index)));
   if (firstIndexes.every((start) => start < clients)) {
-    return rows.map(({ replicas }, index) => ids.slice(firstIndexes[index], (firstIndexes[index] ?? 0) + replicas));
+    return rows.map(({ replicaCount }, index) =>
+      ids.slice(firstIndexes[index], (firstIndexes[index] ?? 0) + replicaCount),
+    );
   }
   const otherIds = ids.slice(rows.length);
-  return rows.map(({ replicas }, index) => {
+  return rows.map(({ replicaCount }, index) => {
     const start = (firstIndexes[index] ?? 0) - index;
-    return [...ids.slice(index, index + 1), ...otherIds.slice(start, start + replicas - 1)];
+    return [...ids.slice(index, index + 1), ...otherIds.slice(start, start + replicaCount - 1)];
   });
 }
 
@@ -136,7 +138,7 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
   const askAgainAfter = defaultHedgeDelay({ cluster, network: file.network, clientTimeout, k });
   const timings = suggestTimings(file.network, replicaCount);
   const leaderReplicas = replicasByRegion[rows.findIndex(({ name }) => name === draft.leader)];
-  return fitController({
+  return adaptController({
     seed,
     cluster: {
       ...cluster,

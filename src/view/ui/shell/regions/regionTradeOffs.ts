@@ -11,7 +11,7 @@ import {
   electionTimeoutOf,
   firstAssignmentOf,
   replicasToAcknowledge,
-  silenceLimitOf,
+  silenceTimeoutOf,
 } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { listSinglePointsOfFailure } from "../../../../model/protocol/controller/controllerMembers.ts";
 import { replicationDelays } from "../../../../model/protocol/network/roundTrips.ts";
@@ -111,7 +111,7 @@ export function describeRegionOutages(config: RunConfig): string {
           ? "keeps its majority without any one region"
           : `loses its majority without ${formatList(zones, "or")}`;
     sentences.push(
-      `The controller ${controllerNote}, and gives up on a silent replica after ${formatDuration(silenceLimitOf(controller))}.`,
+      `The controller ${controllerNote}, and gives up on a silent replica after ${formatDuration(silenceTimeoutOf(controller))}.`,
     );
     if (controller.client === "sticky")
       sentences.push("Sticky clients stay with a silent leader, even after a failover.");

@@ -11,7 +11,7 @@ import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { download } from "../../shared/controls/download.ts";
 import { FieldError } from "../../shared/controls/Field.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useDiagramLag } from "../../shared/hooks/diagramLag.ts";
 import { getCurrentStory } from "../../shared/hooks/shownStory.ts";
 import { buildBuiltInQuery } from "./shareTarget.ts";
@@ -25,7 +25,7 @@ function buildCaption({ store }: AppServices, { inputs, moment }: RunContent, pa
   // Compare shows other runs, of which the story would not be true.
   const story = view === "compare" ? undefined : getCurrentStory(store.getState());
   return {
-    headline: story?.sentence ?? scenario?.title ?? "",
+    headline: story?.headline ?? scenario?.title ?? "",
     paragraphs: [story?.reason ?? "", page.startsWith("file:") ? "" : `${page}${buildBuiltInQuery(scenario) ?? ""}`],
     facts: [
       `Replicascope, seed ${inputs.config.seed}, ${formatClock(moment.at)}, run ${moment.hash ?? ""}`,
@@ -47,7 +47,7 @@ export function DownloadButtons({
   readonly page: string;
 }): ReactElement {
   const services = useServices();
-  const title = useView((state) => state.scenario?.title) ?? "";
+  const title = useViewState((state) => state.scenario?.title) ?? "";
   // A notice would appear behind the dialog.
   const [problem, setProblem] = useState<string>();
   // An outdated diagram would not match the time and the run hash in its caption.

@@ -12,7 +12,7 @@ import { FileButton } from "../../shared/controls/FileButton.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { InputField } from "../../shared/controls/InputField.tsx";
 import { RenameForm } from "../../shared/controls/RenameForm.tsx";
-import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { openFile } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";
 import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
@@ -57,7 +57,7 @@ function useSavedRuns() {
 type Change = ReturnType<typeof useSavedRuns>["change"];
 
 function SaveForm({ change }: { readonly change: Change }) {
-  const defaultName = useView(({ scenario, config }) => scenario?.title ?? `Seed ${config?.seed ?? 0}`);
+  const defaultName = useViewState(({ scenario, config }) => scenario?.title ?? `Seed ${config?.seed ?? 0}`);
   const [name, setName] = useState(defaultName);
   const save = (event: FormEvent) => {
     event.preventDefault();

@@ -12,7 +12,7 @@ import { getPageUrl } from "../../shared/browser/pageUrl.ts";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { MAX_QR_URL_LENGTH } from "../../shared/controls/encodeQrCode.ts";
 import { LinkField } from "../../shared/controls/LinkField.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { DatasetNote } from "./DatasetNote.tsx";
 import { DownloadButtons } from "./DownloadButtons.tsx";
 import { pauseAndCaptureRun } from "./runContent.ts";
@@ -90,7 +90,7 @@ type ShareResult = SharedRun | { readonly problem: string };
 /** Pauses the run while the dialog is open and serializes it. Starts again if the run is replaced. */
 function useShareableRun(): ShareResult | undefined {
   const services = useServices();
-  const runId = useView((state) => state.runId);
+  const runId = useViewState((state) => state.runId);
   const [last, setLast] = useState<{ readonly runId: typeof runId; readonly result: ShareResult }>();
   useEffect(() => {
     const setSharing = (result: ShareResult) => setLast({ runId, result });
@@ -122,8 +122,8 @@ function useShareableRun(): ShareResult | undefined {
 /** Shares the run at its current time as a link, iframe, QR code, file or image. */
 export default function ShareDialog() {
   const shareResult = useShareableRun();
-  const scenario = useView((state) => state.scenario);
-  const isOpening = useView((state) => state.loadProgress !== undefined);
+  const scenario = useViewState((state) => state.scenario);
+  const isOpening = useViewState((state) => state.loadProgress !== undefined);
   const [page, setPage] = useState(getPageUrl);
   if (shareResult === undefined || "problem" in shareResult) {
     const waitingText = isOpening

@@ -58,7 +58,7 @@ function countEvents(frame: Frame): TotalEvents {
 }
 
 function getPosition(frame: Frame): RunMoment {
-  return { at: frame.virtualNow, events: countEvents(frame), hash: frame.runHash };
+  return { at: frame.virtualNow, eventCount: countEvents(frame), hash: frame.runHash };
 }
 
 /** Only a paused run is captured with its exact event count and run hash. */
@@ -71,7 +71,7 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
   const isAtRest = frame !== undefined && !frame.isPlaying && frame.loadProgress === undefined;
   return {
     inputs,
-    moment: isAtRest ? getPosition(frame) : { at, events: undefined, hash: undefined },
+    moment: isAtRest ? getPosition(frame) : { at, eventCount: undefined, hash: undefined },
     speed: frame?.playbackRate ?? playbackRate,
     isPlaying: frame?.isPlaying ?? isPlaying,
     lesson: scenario?.name,
@@ -123,11 +123,11 @@ async function seekToMoment({ session, frames }: AppServices, moment: RunMoment)
   const isThere = (frame: Frame): boolean =>
     frame.virtualNow === moment.at && frame.runHash === (moment.hash ?? frame.runHash);
   let frame = await waitForFrame(frames, ({ loadProgress }) => loadProgress === undefined);
-  if (moment.events === undefined || (isThere(frame) && countEvents(frame) === moment.events)) return frame;
+  if (moment.eventCount === undefined || (isThere(frame) && countEvents(frame) === moment.eventCount)) return frame;
   frame = await seek(moment);
   if (!isThere(frame) && frame.sharded !== undefined) frame = await seek({ ...moment, isUnaligned: true });
   // An older model may have had other events, so that only the time is of use.
-  return frame.virtualNow === moment.at && countEvents(frame) === moment.events ? frame : await seek(moment.at);
+  return frame.virtualNow === moment.at && countEvents(frame) === moment.eventCount ? frame : await seek(moment.at);
 }
 
 /** The result of opening a run. `hash` tells if the run hash is the expected one. */

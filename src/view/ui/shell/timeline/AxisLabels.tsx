@@ -2,7 +2,7 @@
 import { type AxisRows, LANES } from "../../../layout/timeline/timelineRows.ts";
 import { type AxisKind, rowName } from "../../drawing/timeAxis/axisKinds.ts";
 import { selectVisibleOutages } from "../../drawing/timeAxis/outageBars.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 
 interface AxisLabelsProps {
   readonly kind: AxisKind;
@@ -11,7 +11,7 @@ interface AxisLabelsProps {
 }
 
 export function AxisLabels({ kind, rows, isSharded }: AxisLabelsProps) {
-  const hasOutages = useView((state) => selectVisibleOutages(state).overall.some(({ isSlow }) => !isSlow));
+  const hasOutages = useViewState((state) => selectVisibleOutages(state).overall.some(({ isSlow }) => !isSlow));
   const namesOutages = (isSharded || !rows.isBrief) && rows.outages.height >= rows.labelHeight;
   // The name stands beside the first of the two rows for leaders.
   const hasTwoRows = kind.hasTerms && !isSharded && rows.band.height >= 2 * rows.labelHeight;

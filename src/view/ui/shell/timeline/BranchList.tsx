@@ -9,7 +9,7 @@ import type { Branch, BranchName } from "../../../store/timeline/branch.ts";
 import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { RenameForm } from "../../shared/controls/RenameForm.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 interface RowProps {
   readonly branch: BranchName | Branch;
@@ -24,8 +24,8 @@ function describeBranch(branch: BranchName | Branch): string {
 }
 
 function BranchRow({ branch, onGo }: RowProps) {
-  const renameBranch = useView((state) => state.renameBranch);
-  const dropBranch = useView((state) => state.dropBranch);
+  const renameBranch = useViewState((state) => state.renameBranch);
+  const dropBranch = useViewState((state) => state.dropBranch);
   const [isRenaming, setRenaming] = useState(false);
   const rename = (name: string | undefined) => {
     setRenaming(false);
@@ -63,8 +63,8 @@ function BranchRow({ branch, onGo }: RowProps) {
 /** The list of the run's branches, the open one first. `onGo` is called before another branch opens. */
 export function BranchList({ onGo }: { readonly onGo: () => void }) {
   const services = useServices();
-  const branches = useView((state) => state.branches);
-  const current = useView((state) => state.currentBranch);
+  const branches = useViewState((state) => state.branches);
+  const current = useViewState((state) => state.currentBranch);
   const switchTo = (branch: Branch) => {
     onGo();
     void switchBranch(services, branch);

@@ -8,7 +8,7 @@ import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { parseTimeInput, TIME_INPUT_HELP } from "../../../layout/timeline/parseTimeInput.ts";
 import { formatShortcut } from "../../shared/actions/performAction.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** Number of characters up to which the clock's text has its usual size. Runs of an hour or more have longer texts. */
 const MAX_FULL_SIZE_LENGTH = 9;
@@ -90,7 +90,7 @@ function TimeInput({ onClose }: { readonly onClose: () => void }) {
 }
 
 export function Clock() {
-  const requests = useView((state) => state.clockFocusRequests);
+  const requests = useViewState((state) => state.clockFocusRequests);
   const [handled, setAnswered] = useState(requests);
   const isTyped = requests !== handled;
   const { store } = useServices();

@@ -2,7 +2,7 @@
 import { ChevronFirst, ChevronLast, RotateCcw } from "lucide-react";
 import { ActionButton } from "../../shared/controls/ActionButton.tsx";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import type { AxisStore } from "./axisStore.ts";
 import { RunHashLabel } from "./RunHashLabel.tsx";
 import { SpeedSlider } from "./SpeedControls.tsx";
@@ -13,8 +13,8 @@ const BranchPopup = lazyPopup("The branch list", () => import("./BranchPopup.tsx
 
 /** The button that opens the list of the run's branches. It shows their number when there are several. */
 function Branches() {
-  const branchCount = useView((state) => state.branches.length);
-  const current = useView((state) => state.currentBranch.name);
+  const branchCount = useViewState((state) => state.branches.length);
+  const current = useViewState((state) => state.currentBranch.name);
   const name = branchCount === 0 ? `Branches: ${current}` : `Branches: ${current}, ${branchCount + 1} in total`;
   return (
     <PopupButton kind="quiet" name={name} popupKind="dialog" popup={BranchPopup}>

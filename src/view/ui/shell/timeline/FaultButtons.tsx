@@ -6,7 +6,7 @@ import type { ActionId } from "../../shared/actions/actionTypes.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 
 interface FaultButtonProps {
   readonly id: ActionId;
@@ -18,7 +18,7 @@ interface FaultButtonProps {
 /** A button that causes or ends a fault. It is disabled while a lesson follows its script. */
 function FaultButton({ id, name, children }: FaultButtonProps) {
   const { isAllowed, perform } = useAction(id);
-  const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
+  const isInLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
   return (
     <Button aria-label={name} {...ariaButtonProps(isAllowed && !isInLesson, perform)}>
       {children}
@@ -30,8 +30,8 @@ const KILL_LABELS = { leader: "Kill the leader", replica: "Kill a replica", mach
 
 /** During a partition, the partition button becomes a heal button. */
 export function FaultButtons({ isCompact }: { readonly isCompact: boolean }) {
-  const isPartitioned = useView((state) => state.disconnectedLinks.length > 0);
-  const target = useView((state) => {
+  const isPartitioned = useViewState((state) => state.disconnectedLinks.length > 0);
+  const target = useViewState((state) => {
     if (isShardOverview(state)) return "machine";
     return state.config === undefined || hasLeader(state.config.cluster) ? "leader" : "replica";
   });

@@ -9,7 +9,7 @@ import { SHORT_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
 import type { AxisStore } from "./axisStore.ts";
@@ -26,9 +26,9 @@ const NAMES: Readonly<Record<Exclude<LaneName, "queue">, string>> = {
 
 export default function LaneMenu({ axis, ...props }: PopupProps & { readonly axis: AxisStore }) {
   const { store } = useServices();
-  const openDialog = useView((state) => state.openDialog);
-  const { longQueueName } = useView(axisKindOf);
-  const kind = useView(selectClusterKind);
+  const openDialog = useViewState((state) => state.openDialog);
+  const { longQueueName } = useViewState(axisKindOf);
+  const kind = useViewState(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
   const unsupportedReason = useUnsupportedReason("valueTable");
   const isShortViewport = useMediaQuery(SHORT_VIEWPORT);

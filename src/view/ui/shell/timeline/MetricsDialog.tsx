@@ -6,13 +6,13 @@ import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { formatLaneValues, formatValueWithReplica } from "../../drawing/timeAxis/laneValues.ts";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { sampleLaneValues } from "./metricsExport.ts";
 
 function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
   const { store } = useServices();
   const [rows] = useState(() => sampleLaneValues(store.getState()));
-  const kind = useView(axisKindOf);
+  const kind = useViewState(axisKindOf);
   const hintColumns = kind.keepsWrites ? ["Hints"] : [];
   return (
     <DialogFrame
@@ -70,7 +70,7 @@ function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
 
 /** The table is sampled once, so it waits for the first frame of a shard that has just been opened. */
 export default function MetricsDialog() {
-  const shard = useView((state) => state.shard);
-  const isShown = useView(({ sharded }) => sharded?.selectedShard === shard);
+  const shard = useViewState((state) => state.shard);
+  const isShown = useViewState(({ sharded }) => sharded?.selectedShard === shard);
   return isShown ? <ValuesDialog shard={shard} /> : null;
 }

@@ -3,16 +3,16 @@ import { formatClock } from "../../../../base/formatTime.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { formatNames } from "../../../store/format.ts";
 import { describeOmittedOutages, selectVisibleOutages } from "../../drawing/timeAxis/outageBars.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 
 export function OutageTable({ maxRows }: { readonly maxRows: number }) {
-  const { overall, byShard, omitted } = useView(selectVisibleOutages);
+  const { overall, byShard, omittedCount } = useViewState(selectVisibleOutages);
   if (overall.length === 0) return null;
   const isSharded = byShard.length > 0;
   const rows = (isSharded ? byShard : [overall])
     .flatMap((outages, shard) => outages.map((outage) => ({ shard, ...outage })))
     .sort((a, b) => a.from - b.from);
-  const hiddenCount = omitted + Math.max(0, rows.length - maxRows);
+  const hiddenCount = omittedCount + Math.max(0, rows.length - maxRows);
   return (
     <table>
       <caption>

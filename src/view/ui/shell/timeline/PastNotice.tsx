@@ -6,16 +6,16 @@ import { micros } from "../../../../base/units.ts";
 import { isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 
 export function PastNotice(): ReactNode {
   const { isAllowed: isPast, perform } = useAction("backToNow");
-  const isAvailable = useView((state) => !isLessonOpen(state));
-  const distance = useView(({ extent, virtualNow }) => extent.end - virtualNow);
+  const isAvailable = useViewState((state) => !isLessonOpen(state));
+  const timeBehind = useViewState(({ extent, virtualNow }) => extent.end - virtualNow);
   if (!isPast || !isAvailable) return null;
   return (
     <div className="foot-past row justify-between small pad-x-2">
-      <p className="strong tabular-nums">You are {formatDuration(micros(distance))} in the past.</p>
+      <p className="strong tabular-nums">You are {formatDuration(micros(timeBehind))} in the past.</p>
       <Button onClick={perform}>
         Back to now
         <ChevronsRight size={16} aria-hidden="true" />

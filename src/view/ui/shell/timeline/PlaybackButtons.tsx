@@ -4,11 +4,11 @@ import { useStore } from "zustand";
 import { isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
 import { ActionButton, useAction } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import type { AxisStore } from "./axisStore.ts";
 
 export function PlayButton() {
-  const isPlaying = useView((state) => state.isPlaying);
+  const isPlaying = useViewState((state) => state.isPlaying);
   const Sign = isPlaying ? Pause : Play;
   return (
     <ActionButton id="playPause" name={isPlaying ? "Pause" : "Play"}>
@@ -19,7 +19,7 @@ export function PlayButton() {
 
 /** Shown while paused, in reserved space. A lesson pauses by itself, so there they also need the expanded timeline. */
 export function StepButtons() {
-  const isShown = useView(
+  const isShown = useViewState(
     (state) => state.runId !== 0 && !state.isPlaying && (state.layout.isTimelineExpanded || !isLessonOpen(state)),
   );
   return (
@@ -42,7 +42,7 @@ export function StepButtons() {
 export function NowButton({ axis }: { readonly axis: AxisStore }) {
   const { isAllowed: isPast, perform } = useAction("backToNow");
   const isFollowing = useStore(axis, (state) => state.view.isFollowing);
-  const isOffered = useView((state) => state.layout.isTimelineExpanded || !isLessonOpen(state));
+  const isOffered = useViewState((state) => state.layout.isTimelineExpanded || !isLessonOpen(state));
   if (!isOffered || (isFollowing && !isPast)) return null;
   const toNow = () => {
     axis.getState().follow();

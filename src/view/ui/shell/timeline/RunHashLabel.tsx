@@ -4,7 +4,7 @@
 
 import { copyToClipboard } from "../../shared/controls/clipboard.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** The first eight digits of a run hash, in two groups of four. */
 function shortHash(hash: string): string {
@@ -24,8 +24,8 @@ async function copyHash({ store }: AppServices, hash: string): Promise<void> {
 /** The run hash on a button that copies all of it, and below it the seed. */
 export function RunHashLabel() {
   const services = useServices();
-  const hash = useView((state) => state.runHash);
-  const seed = useView((state) => state.config?.seed);
+  const hash = useViewState((state) => state.runHash);
+  const seed = useViewState((state) => state.config?.seed);
   if (seed === undefined) return null;
   return (
     <div className="small muted push-right flex-none nowrap text-right">

@@ -6,7 +6,7 @@ import { getPlayhead, runToNextEvent, SEEK_TARGET_LABELS, seekTo } from "../../.
 import { selectHasController } from "../../../store/clusterKind.ts";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { ActionItems, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 const SKIP_DURATIONS = [
   { name: "One second ahead", length: seconds(1) },
@@ -16,7 +16,7 @@ const SKIP_DURATIONS = [
 
 export default function RunToMenu(props: PopupProps) {
   const services = useServices();
-  const inapplicable = useView(selectHasController) ? "election" : "decision";
+  const inapplicable = useViewState(selectHasController) ? "election" : "decision";
   return (
     <PopupMenu {...props} align="start">
       {SEEKABLE_EVENTS.filter((eventKind) => eventKind !== inapplicable).map((eventKind) => (

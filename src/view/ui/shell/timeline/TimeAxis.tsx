@@ -11,7 +11,7 @@ import {
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { readUiScale } from "../../drawing/figures/palette.ts";
 import { AXIS_KINDS } from "../../drawing/timeAxis/axisKinds.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { AxisLabels } from "./AxisLabels.tsx";
 import { MIN_NOTICEABLE_LAG_MICROS } from "./areaLanes.ts";
 import type { AxisStore } from "./axisStore.ts";
@@ -40,10 +40,12 @@ interface TimeAxisProps {
 /** The timeline on the page. React creates its elements once, and {@link AxisView} updates them while time runs. */
 export function TimeAxis({ axis, size }: TimeAxisProps) {
   const services = useServices();
-  const kind = useView(selectClusterKind);
+  const kind = useViewState(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
-  const hasLag = useView((state) => state.layout.isTimelineExpanded || state.peaks.lag >= MIN_NOTICEABLE_LAG_MICROS);
-  const isOfShards = useView((state) => state.allShards !== undefined);
+  const hasLag = useViewState(
+    (state) => state.layout.isTimelineExpanded || state.peaks.lag >= MIN_NOTICEABLE_LAG_MICROS,
+  );
+  const isOfShards = useViewState((state) => state.allShards !== undefined);
   const root = useRef<HTMLDivElement>(null);
   const growth = useUiScale(root);
   const rows = useMemo(() => {

@@ -12,7 +12,7 @@ import {
   SINGLE_ROW_VIEWPORT,
 } from "../../shared/browser/breakpoints.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { type AxisStore, createAxisStore } from "./axisStore.ts";
 import { Clock } from "./Clock.tsx";
@@ -38,7 +38,7 @@ function recallFell(recalls: readonly RecallSample[]): boolean {
 
 /** Shows the recall lane the first time recall drops. If the user then hides it, it stays hidden. */
 function useRecallLane(axis: AxisStore): void {
-  const hasFallen = useView(({ lanes }) => recallFell(lanes.recalls));
+  const hasFallen = useViewState(({ lanes }) => recallFell(lanes.recalls));
   const wasShown = useRef(false);
   useEffect(() => {
     if (!hasFallen || wasShown.current) return;
@@ -113,13 +113,13 @@ function PhoneControls() {
 
 export function TimePanel() {
   const [axis] = useState(createAxisStore);
-  const scenario = useView((state) => state.scenario);
+  const scenario = useViewState((state) => state.scenario);
   useEffect(
     () => axis.getState().open(scenario === undefined ? INITIAL_TIME_VIEW : timeViewForSpeed(scenario.speed)),
     [axis, scenario],
   );
   useRecallLane(axis);
-  const isOpen = useView((state) => state.layout.isTimelineExpanded);
+  const isOpen = useViewState((state) => state.layout.isTimelineExpanded);
   const isSpacious = !useMediaQuery(SINGLE_ROW_VIEWPORT);
   const isNarrow = useMediaQuery(NARROW_VIEWPORT);
   const size = useAxisSize(isOpen, isSpacious);

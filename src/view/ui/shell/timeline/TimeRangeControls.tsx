@@ -6,7 +6,7 @@ import { formatDuration } from "../../../../base/formatTime.ts";
 import { showsWholeRun } from "../../../layout/timeline/timeWindow.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { lazyPopup, PopupButton, type PopupProps } from "../../shared/controls/PopupButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import type { AxisStore } from "./axisStore.ts";
 
 const LaneMenu = lazyPopup("The lane menu", () => import("./LaneMenu.tsx"));
@@ -17,7 +17,7 @@ const ZOOM_FACTOR = 2;
 export function TimeRangeControls({ axis }: { readonly axis: AxisStore }) {
   const { frames } = useServices();
   const view = useStore(axis, (state) => state.view);
-  const hasAll = useView(({ extent }) => showsWholeRun(view, extent.end));
+  const hasAll = useViewState(({ extent }) => showsWholeRun(view, extent.end));
   const Lanes = useCallback((props: PopupProps) => <LaneMenu {...props} axis={axis} />, [axis]);
   const zoom = (factor: number) => {
     const now = frames.latest?.extent.end ?? 0;

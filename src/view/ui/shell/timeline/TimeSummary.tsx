@@ -3,13 +3,13 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { Leadership } from "../../../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { describeTimelineMark } from "../../../narration/shards/shardedEventText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import { selectTimelineMarks } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { OutageTable } from "./OutageTable.tsx";
 
 /** Limit of rows in each table. The oldest leaders and marks are omitted. */
@@ -26,7 +26,7 @@ function listLeaderships(
   leaderships: readonly Leadership[],
   allShards: ViewState["allShards"],
 ): readonly NamedLeadership[] {
-  if (allShards === undefined) return leaderships.map((span) => ({ ...span, name: shownName(span.replicaId) }));
+  if (allShards === undefined) return leaderships.map((span) => ({ ...span, name: displayName(span.replicaId) }));
   return allShards.leaders
     .flatMap((spans, shard) =>
       spans.map((span) => ({ ...span, shard: shardName(shard), name: machineName(span.machine) })),
@@ -39,11 +39,11 @@ function listLeaderships(
  * they render only when their content has changed.
  */
 export function TimeSummary() {
-  const hasController = useView(selectHasController);
-  const leaderships = useView((state) => state.lanes.leaderships);
-  const allShards = useView((state) => state.allShards);
-  const { hasTerms } = useView(axisKindOf);
-  const marks = useView(selectTimelineMarks);
+  const hasController = useViewState(selectHasController);
+  const leaderships = useViewState((state) => state.lanes.leaderships);
+  const allShards = useViewState((state) => state.allShards);
+  const { hasTerms } = useViewState(axisKindOf);
+  const marks = useViewState(selectTimelineMarks);
   return (
     <div className="sr-only">
       <table hidden={!hasTerms}>

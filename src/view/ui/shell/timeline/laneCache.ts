@@ -28,7 +28,7 @@ export class LaneCache {
       return;
     }
     if (isCacheValid && refresh.shift > 0) move(cacheContext, refresh.shift);
-    paintFrom(cacheContext, next, isCacheValid ? refresh.from : 0);
+    paintFrom(cacheContext, next, isCacheValid ? refresh.fromX : 0);
     target.save();
     target.setTransform(1, 0, 0, 1, 0, 0);
     target.drawImage(this.#canvas, 0, 0);

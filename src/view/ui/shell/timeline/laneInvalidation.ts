@@ -17,7 +17,7 @@ export interface LaneRepaint {
   /** How far to shift the image left, in device pixels. */
   readonly shift: number;
   /** The x position, in CSS pixels, from which to repaint. */
-  readonly from: number;
+  readonly fromX: number;
 }
 
 /** Largest difference between a movement and a whole number of pixels that counts as a rounding error. */
@@ -37,7 +37,7 @@ export function planLaneRepaint(previous: PaintedLanes, next: PaintedLanes): Lan
     if (changedX === undefined) return undefined;
     from = Math.min(from, changedX);
   }
-  return from <= 0 ? undefined : { shift, from: from - SAMPLE_OVERDRAW_PX };
+  return from <= 0 ? undefined : { shift, fromX: from - SAMPLE_OVERDRAW_PX };
 }
 
 /** True when both pictures have the same sizes, colours and scales. */
@@ -73,11 +73,11 @@ function findFirstChangedX(
   if (source.to === previous.to) return oldEndX;
   // New samples may change the value of the last column, and with it the line from the column before.
   const column = (index: number) => pixelColumnAt(window, width, previous.samples[index]?.at ?? 0);
-  let first = previous.to - 1;
+  let firstDirtyIndex = previous.to - 1;
   for (let columns = 0; columns < 2; columns += 1) {
-    const firstColumn = column(first);
-    while (first > previous.from && column(first - 1) === firstColumn) first -= 1;
-    if (columns === 0) first = Math.max(previous.from, first - 1);
+    const firstColumn = column(firstDirtyIndex);
+    while (firstDirtyIndex > previous.from && column(firstDirtyIndex - 1) === firstColumn) firstDirtyIndex -= 1;
+    if (columns === 0) firstDirtyIndex = Math.max(previous.from, firstDirtyIndex - 1);
   }
-  return Math.min(oldEndX, xOf(previous.samples[first]?.at ?? 0));
+  return Math.min(oldEndX, xOf(previous.samples[firstDirtyIndex]?.at ?? 0));
 }

@@ -11,7 +11,7 @@ import {
   leaderIntervalsBetween,
 } from "../../../layout/timeline/leaderIntervals.ts";
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
-import { shownName, withNamesAsOf } from "../../../names/shownNames.ts";
+import { displayName, withNamesAsOf } from "../../../names/shownNames.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import { GREY_HUE, stableTermHues, type TermHues } from "../../drawing/figures/termHues.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
@@ -188,5 +188,5 @@ function paintNumbers(
 }
 
 function nameLeader({ from, replicaId }: Leadership): string {
-  return withNamesAsOf(from, () => shownName(replicaId));
+  return withNamesAsOf(from, () => displayName(replicaId));
 }

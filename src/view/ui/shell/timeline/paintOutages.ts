@@ -85,13 +85,13 @@ export function paintOutageRow(context: CanvasRenderingContext2D, data: AxisPain
   for (const bar of placeBars(data, outages.overall)) {
     paintBar(context, data, bar, row);
     if (row.height < MIN_LABELLED_HEIGHT) continue;
-    const followsOmitted = outages.omitted > 0 && bar.bar === outages.overall[0];
+    const followsOmitted = outages.omittedCount > 0 && bar.bar === outages.overall[0];
     paintLabel(context, data, bar, row, followsOmitted ? bar.left : minX);
     minX = bar.right;
   }
   const [oldest] = outages.overall;
-  if (outages.omitted === 0 || oldest === undefined || row.height < MIN_LABELLED_HEIGHT) return;
-  const note = describeOmittedOutages(outages.omitted);
+  if (outages.omittedCount === 0 || oldest === undefined || row.height < MIN_LABELLED_HEIGHT) return;
+  const note = describeOmittedOutages(outages.omittedCount);
   if (textWidth(context, palette, "label", note) + TEXT_MARGIN > data.xOf(oldest.from)) return;
   context.font = palette.label;
   context.fillStyle = palette.ink2;

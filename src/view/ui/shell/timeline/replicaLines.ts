@@ -1,6 +1,6 @@
 /** Draws one thin line for each replica in a lane, with the highlighted replica on top. */
 import { type ReplicaId, replicaId, slotOf } from "../../../../base/ids.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
 import { type LineShape, traceLine } from "./traceLine.ts";
 
@@ -45,7 +45,7 @@ export function setLinePath(context: LaneContext, shape: LineShape, values: Floa
 export function formatReplicaNames(slots: readonly number[], highlighted: ReplicaId | undefined): string {
   const highlightedSlot = highlighted === undefined ? -1 : slotOf(highlighted);
   const sortedSlots = slots.toSorted((a, b) => Number(b === highlightedSlot) - Number(a === highlightedSlot) || a - b);
-  const names = sortedSlots.slice(0, MAX_NAMES_PER_LABEL).map((slot) => shownName(replicaId(slot + 1)));
+  const names = sortedSlots.slice(0, MAX_NAMES_PER_LABEL).map((slot) => displayName(replicaId(slot + 1)));
   const omittedCount = slots.length - names.length;
   return omittedCount === 0 ? names.join(" ") : `${names.join(" ")} +${omittedCount}`;
 }

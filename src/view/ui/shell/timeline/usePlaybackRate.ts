@@ -5,7 +5,7 @@
 import { useEffect, useState } from "react";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { isSameRate } from "../../../layout/timeline/playbackSpeeds.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** Wall-clock milliseconds after which the slider gives up a requested speed that the run has not confirmed. */
 const CONFIRM_TIMEOUT_MS = 1_000;
@@ -19,7 +19,7 @@ const MIN_SPEED_RATIO = 0.8;
 /** The playback speed in virtual seconds for each real second, and a function that changes it. */
 export function usePlaybackRate() {
   const services = useServices();
-  const storedRate = useView((state) => state.playbackRate);
+  const storedRate = useViewState((state) => state.playbackRate);
   const [requestedRate, setRequestedRate] = useState<number>();
   useEffect(() => {
     if (requestedRate === undefined) return;
@@ -39,7 +39,7 @@ export function usePlaybackRate() {
 
 /** The playback speed that the run reaches, if that has been clearly below `rate` for some time; else undefined. */
 export function useSpeedShortfall(rate: number): number | undefined {
-  const actualRate = useView(({ isPlaying, playbackRate, actualRate: reachedRate }) =>
+  const actualRate = useViewState(({ isPlaying, playbackRate, actualRate: reachedRate }) =>
     isPlaying && isSameRate(playbackRate, rate) && reachedRate < MIN_SPEED_RATIO * playbackRate
       ? Number(reachedRate.toPrecision(2))
       : undefined,

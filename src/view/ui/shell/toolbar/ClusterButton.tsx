@@ -6,7 +6,7 @@ import { usesReadQuorum, usesWriteQuorum } from "../../../../model/protocol/conf
 import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useMatchingPreset } from "../../shared/hooks/useMatchingPreset.ts";
 import { ToolbarShowsModes } from "./ModeSelector.tsx";
 
@@ -21,7 +21,7 @@ interface ClusterButtonProps {
 /** Opens the cluster menu. W and R join the label if they are not a majority. */
 export function ClusterButton({ cluster, names }: ClusterButtonProps): ReactNode {
   const { mode, replicaCount, writeQuorum, readQuorum } = cluster;
-  const shards = useView((state) => state.sharded?.config.count);
+  const shards = useViewState((state) => state.sharded?.config.count);
   const title = useMatchingPreset()?.shortTitle ?? (names === "size" ? undefined : SHORT_MODE_TITLES[mode]);
   const size = shards === undefined ? plural(replicaCount, "replica") : `${plural(shards, "shard")} × ${replicaCount}`;
   const quorums = [

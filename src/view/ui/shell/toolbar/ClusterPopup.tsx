@@ -27,7 +27,7 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { applyRegionDraft, countDraftReplicas } from "../regions/regionDraft.ts";
 import { REGION_PRESETS } from "../regions/regionPresets.ts";
@@ -108,7 +108,7 @@ async function queryShardingBlocker(session: ClusterSession): Promise<string | u
 
 function ShardedChoice(props: ChoiceProps) {
   const { answer } = useRunQuery(queryShardingBlocker);
-  const lockReason = useView(whyShardingIsLocked);
+  const lockReason = useViewState(whyShardingIsLocked);
   return <Choice {...props} unavailable={props.isChosen ? undefined : (lockReason ?? answer)} />;
 }
 
@@ -123,7 +123,7 @@ function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; 
   return (
     <>
       {REGION_PRESETS.filter(({ isFeatured }) => isFeatured).map(({ name, draft }) => {
-        const regionList = formatList(draft.rows.map((row) => `${row.replicas} in ${row.name}`));
+        const regionList = formatList(draft.rows.map((row) => `${row.replicaCount} in ${row.name}`));
         const start = () => {
           onClose();
           if (regionList !== current)
@@ -152,11 +152,11 @@ function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; 
 
 export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: PopupProps) {
   const services = useServices();
-  const cluster = useView((state) => state.config?.cluster);
-  const shards = useView((state) => state.sharded?.config);
-  const canCompare = useView((state) => selectSupports(state, "comparison"));
-  const isPuzzle = useView(isPuzzleOpen);
-  const offersRegions = useView((state) => selectSupports(state, "regions")) && !isPuzzle;
+  const cluster = useViewState((state) => state.config?.cluster);
+  const shards = useViewState((state) => state.sharded?.config);
+  const canCompare = useViewState((state) => selectSupports(state, "comparison"));
+  const isPuzzle = useViewState(isPuzzleOpen);
+  const offersRegions = useViewState((state) => selectSupports(state, "regions")) && !isPuzzle;
   // Regions take the place of the modes. A sharded cluster keeps the modes' rows, which end the sharding.
   const listsModes = !useContext(ToolbarShowsModes) || !offersRegions;
   const chosenRef = useRef<HTMLButtonElement>(null);
@@ -190,7 +190,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
     if (isOpen) services.store.getState().resetWhatIf();
   }, [services, isOpen]);
   // A step of N can ask for confirmation in a dialog.
-  const hasDialog = useView(({ dialog }) => dialog?.kind === "newRun");
+  const hasDialog = useViewState(({ dialog }) => dialog?.kind === "newRun");
   useEffect(() => {
     if (hasDialog) onOpen(false);
   }, [hasDialog, onOpen]);

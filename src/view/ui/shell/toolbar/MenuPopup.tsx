@@ -13,7 +13,7 @@ import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { ActionItems, CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
 import { Submenu } from "../../shared/controls/Submenu.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { ViewItems } from "./ViewMenu.tsx";
 
 const themes: readonly { readonly value: ThemeChoice; readonly label: string }[] = [
@@ -24,7 +24,7 @@ const themes: readonly { readonly value: ThemeChoice; readonly label: string }[]
 
 function ThemeItems() {
   const { store } = useServices();
-  const theme = useView((state) => state.theme);
+  const theme = useViewState((state) => state.theme);
   return (
     <Menu.RadioGroup value={theme} onValueChange={(choice: ThemeChoice) => store.getState().chooseTheme(choice)}>
       {themes.map(({ value, label }) => (
@@ -42,8 +42,8 @@ function ThemeItems() {
 /** Menu items for membership changes, each with a note on its cost. */
 function MembershipItems() {
   const services = useServices();
-  const facts = useView(useShallow(selectMembershipMenuState));
-  const isHeld = useView((state) => state.failure !== undefined || isAwaitingGuess(state));
+  const facts = useViewState(useShallow(selectMembershipMenuState));
+  const isHeld = useViewState((state) => state.runError !== undefined || isAwaitingGuess(state));
   return buildClusterMembershipItems(facts).map(({ id, name, note, perform }) => (
     <Menu.Item key={id} className="menu-item" disabled={isHeld} onClick={() => void perform(services)}>
       <MenuItemLabel name={name} note={note} />
@@ -54,7 +54,7 @@ function MembershipItems() {
 /** The switch for single-letter shortcuts. */
 function SingleKeysItem() {
   const { store } = useServices();
-  const hasSingleKeyShortcuts = useView((state) => state.hasSingleKeyShortcuts);
+  const hasSingleKeyShortcuts = useViewState((state) => state.hasSingleKeyShortcuts);
   return (
     <CheckItem checked={hasSingleKeyShortcuts} onChange={(isOn) => store.getState().allowSingleKeyShortcuts(isOn)}>
       Single-key shortcuts
@@ -67,7 +67,7 @@ function Separator() {
 }
 
 export default function MenuPopup(props: PopupProps) {
-  const isInLesson = useView(({ scenario }) => scenario !== undefined);
+  const isInLesson = useViewState(({ scenario }) => scenario !== undefined);
   return (
     <PopupMenu {...props}>
       <ActionItems ids={["palette", "share"]} />

@@ -5,9 +5,9 @@ import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/Se
 import { useServices } from "../../shared/hooks/appContext.ts";
 
 const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
-  { value: "asynchronous", label: "Async", tail: "hronous" },
+  { value: "asynchronous", label: "Async", hiddenSuffix: "hronous" },
   { value: "quorum", label: "Quorum" },
-  { value: "synchronous", label: "Sync", tail: "hronous" },
+  { value: "synchronous", label: "Sync", hiddenSuffix: "hronous" },
   { value: "leaderless", label: "Leaderless" },
 ];
 

@@ -1,7 +1,7 @@
 /** Controls for the replica count (N), write quorum (W) and read quorum (R), with their warnings. */
 
 import { Check, Minus, Plus, TriangleAlert } from "lucide-react";
-import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
+import { type ClusterConfig, MAX_UI_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import {
   metadataOf,
   replicasToAcknowledge,
@@ -16,7 +16,7 @@ import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { stepReplicaCount } from "../../shared/clusterForm/startCluster.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 interface StepperProps {
   readonly letter: string;
@@ -100,8 +100,8 @@ interface QuorumSteppersProps {
 
 function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
   const services = useServices();
-  const isPuzzle = useView(isPuzzleOpen);
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const isPuzzle = useViewState(isPuzzleOpen);
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
   const step = (delta: number): void => void notifyOnError(services, () => stepReplicaCount(services, delta));
   return (
     <Stepper
@@ -110,7 +110,7 @@ function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
       tip={`N: the number of replicas. ${isPuzzle ? "You cannot change it here in a puzzle." : "Changing it starts a new run, which you can undo."}`}
       label={`${replicaCount === 1 ? "replica" : "replicas"}${isSharded ? " per shard" : ""}`}
       value={replicaCount}
-      max={Math.max(replicaCount, MAX_INTERFACE_REPLICAS)}
+      max={Math.max(replicaCount, MAX_UI_REPLICAS)}
       isOverridden={false}
       isFixed={isPuzzle}
       onStep={step}
@@ -176,7 +176,7 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
 
 /** Says whether the quorums overlap, and warns if W or R is unsafe. */
 export function QuorumNotes({ cluster }: { readonly cluster: ClusterConfig }) {
-  const shard = useView(({ sharded }) => sharded?.selectedShard);
+  const shard = useViewState(({ sharded }) => sharded?.selectedShard);
   const { loss, overlap } = getQuorumWarnings(shard === undefined ? cluster : { ...cluster, shard });
   const warnings = [loss, overlap].filter((warning) => warning !== undefined);
   const quorumsOverlap = overlap === undefined && usesReadQuorum(cluster);

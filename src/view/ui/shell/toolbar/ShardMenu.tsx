@@ -11,7 +11,7 @@ import { classifyLosses } from "../../../store/writes/lostWrites.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { PopupMenu } from "../../shared/controls/PopupMenu.tsx";
-import { useEqualView, useView } from "../../shared/hooks/appContext.ts";
+import { useEqualViewState, useViewState } from "../../shared/hooks/appContext.ts";
 import "./viewMenu.css";
 
 interface ShardChoice {
@@ -40,9 +40,9 @@ function listChoices({ sharded, config, clients }: ViewState): readonly ShardCho
 }
 
 export default function ShardMenu(props: PopupProps): ReactNode {
-  const choices = useEqualView(listChoices);
-  const openShard = useView(({ shard }) => shard);
-  const showShard = useView((state) => state.showShard);
+  const choices = useEqualViewState(listChoices);
+  const openShard = useViewState(({ shard }) => shard);
+  const showShard = useViewState((state) => state.showShard);
   return (
     <PopupMenu {...props} align="start">
       <Menu.RadioGroup className="view-menu" aria-label="Shards" value={openShard}>

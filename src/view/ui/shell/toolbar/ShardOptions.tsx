@@ -1,19 +1,19 @@
 /** The controls for a sharded cluster's placement and self-healing. Both apply from the start, so a change replays the run. */
 
 import { formatDuration } from "../../../../base/formatTime.ts";
-import { BROWSER_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
+import { PLACEMENTS, type ShardsConfig, UI_REPAIR_DELAY } from "../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shards/shardSettings.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
 import { FeatureFields } from "../../shared/controls/FeatureFields.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
   const services = useServices();
   const { healAfter } = shards;
-  const time = healAfter ?? BROWSER_HEAL_DELAY;
-  const canHeal = useView((state) => selectSupports(state, "healing"));
+  const time = healAfter ?? UI_REPAIR_DELAY;
+  const canRepair = useViewState((state) => selectSupports(state, "healing"));
   return (
     <div className="stack pad-y-2 pad-x-2">
       <div className="mode-shards row wrap">
@@ -30,7 +30,7 @@ export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
           <span aria-hidden="true">Rebuild lost replicas</span>
           <SegmentedControl
             label="Rebuild lost replicas"
-            value={healAfter === undefined || !canHeal ? "never" : "after"}
+            value={healAfter === undefined || !canRepair ? "never" : "after"}
             choices={[
               { value: "after", label: `After ${formatDuration(time)}` },
               { value: "never", label: "Never" },

@@ -9,7 +9,7 @@ import { ActionButton } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
 import { useCollapseLevel } from "../../shared/controls/useCollapseLevel.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { ClusterButton } from "./ClusterButton.tsx";
 import { ModeSelector } from "./ModeSelector.tsx";
 import { Verdict } from "./Verdict.tsx";
@@ -24,7 +24,7 @@ const PresenterTools = lazyComponent(
 
 /** Replaces the controls of the run while Compare or the drill hides it. */
 function BackToClusterButton() {
-  const openView = useView((state) => state.openView);
+  const openView = useViewState((state) => state.openView);
   return (
     <Button onClick={() => openView("stage")}>
       <ArrowLeft size={16} aria-hidden="true" />
@@ -38,13 +38,13 @@ const COLLAPSE_LEVEL = { noWordmark: 1, noModes: 2, noLinks: 3, noView: 4, bare:
 
 /** A narrow toolbar hides some buttons. Their actions remain available in the menus. */
 export function Toolbar(): ReactNode {
-  const cluster = useView((state) => state.config?.cluster);
-  const view = useView((state) => state.view);
+  const cluster = useViewState((state) => state.config?.cluster);
+  const view = useViewState((state) => state.view);
   const isFullPage = isPageView(view);
-  const hasVerdict = useView((state) => !hidesVerdict(state)) && !isFullPage;
-  const isEnlarged = useView(isScreenEnlarged);
+  const hasVerdict = useViewState((state) => !hidesVerdict(state)) && !isFullPage;
+  const isEnlarged = useViewState(isScreenEnlarged);
   const bar = useRef<HTMLElement>(null);
-  const content = useView(({ shard, sharded }) => [view, shard === undefined, sharded === undefined].join());
+  const content = useViewState(({ shard, sharded }) => [view, shard === undefined, sharded === undefined].join());
   const level = useCollapseLevel(bar, COLLAPSE_LEVEL.bare, `${content} ${hasVerdict} ${isEnlarged}`);
   const hasModes = level < COLLAPSE_LEVEL.noModes;
   const hasLinks = level < COLLAPSE_LEVEL.noLinks && !isEnlarged;

@@ -7,7 +7,7 @@ import { type RunVerdict, selectVerdict } from "../../../narration/guarantees/ve
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { hasHarmedWrites, rankOtherModes } from "../../../store/writes/modeResults.ts";
 import { useCollapseLevel } from "../../shared/controls/useCollapseLevel.ts";
-import { useEqualView, useView } from "../../shared/hooks/appContext.ts";
+import { useEqualViewState, useViewState } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
 import { ModeFigures } from "../../views/cluster/storyPanel/ModeFigures.tsx";
 
@@ -28,7 +28,9 @@ const COLLAPSE_LEVEL = { twoLines: 1, smallText: 2, short: 3 };
 function ModeLine({ result, isCompact }: { readonly result: ModeResult; readonly isCompact: boolean }): ReactNode {
   // Until the mode meets a fault of its own, its zeros would suggest that the replayed faults cost nothing.
   const isUntested = result.replay === "excluded" && !hasHarmedWrites(result);
-  const replayedResult = useView(({ currentBranch }) => (isUntested ? currentBranch.modeSwitch?.replayed : undefined));
+  const replayedResult = useViewState(({ currentBranch }) =>
+    isUntested ? currentBranch.modeSwitch?.replayed : undefined,
+  );
   const qualifier = replayedResult !== undefined ? " replay" : result.replay === "included" ? " with replay" : "";
   return (
     <span>
@@ -40,9 +42,9 @@ function ModeLine({ result, isCompact }: { readonly result: ModeResult; readonly
 
 /** After a switch, shows two results: the other mode that lost the most writes, and then the current mode. */
 export function Verdict(): ReactNode {
-  const { state, label, shortText, description } = useEqualView(selectVerdict);
+  const { state, label, shortText, description } = useEqualViewState(selectVerdict);
   const modes = useComparedModes();
-  const openDialog = useView((view) => view.openDialog);
+  const openDialog = useViewState((view) => view.openDialog);
   const [current, [otherMode]] = [modes.at(-1), rankOtherModes(modes)];
   const isSplit = current !== undefined && otherMode !== undefined && state !== "broken" && state !== "conflict";
   const container = useRef<HTMLDivElement>(null);

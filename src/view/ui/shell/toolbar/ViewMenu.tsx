@@ -13,13 +13,13 @@ import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { ActionItems, CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
 import { Submenu } from "../../shared/controls/Submenu.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import "./viewMenu.css";
 
 function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
   const services = useServices();
   const action = getViewAction(name);
-  const unavailable = useView((state) => getUnavailableReason(action, state));
+  const unavailable = useViewState((state) => getUnavailableReason(action, state));
   const { view, description, key } = VIEWS[name];
   return (
     <Menu.RadioItem
@@ -41,7 +41,7 @@ function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
 const ADVANCED_VIEWS: readonly ViewName[] = ["load", "backups", "drill"];
 
 function ViewGroup({ label, names }: { readonly label: string; readonly names: readonly ViewName[] }): ReactNode {
-  const currentView = useView(({ view }) => getViewName(view));
+  const currentView = useViewState(({ view }) => getViewName(view));
   return names.length === 0 ? null : (
     <Menu.RadioGroup className="view-menu" aria-label={label} value={currentView}>
       {names.map((name) => (
@@ -53,11 +53,11 @@ function ViewGroup({ label, names }: { readonly label: string; readonly names: r
 
 /** The entries of the View menu, which the main menu repeats for toolbars that have no room for View. */
 export function ViewItems(): ReactNode {
-  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
+  const showsProtocolMarks = useViewState((state) => state.showsProtocolMarks);
   const marks = useAction("protocolMarks");
-  const currentView = useView(({ view }) => getViewName(view));
+  const currentView = useViewState(({ view }) => getViewName(view));
   const otherViews = VIEW_NAMES.filter((name) => name !== currentView);
-  const unavailable = useView(
+  const unavailable = useViewState(
     useShallow((state) => otherViews.filter((name) => getUnavailableReason(getViewAction(name), state) !== undefined)),
   );
   const advancedViews = otherViews.filter((name) => ADVANCED_VIEWS.includes(name) && !unavailable.includes(name));

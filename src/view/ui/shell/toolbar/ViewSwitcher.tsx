@@ -2,13 +2,13 @@ import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { getViewName, VIEWS } from "../../../store/views.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 
 const ViewMenu = lazyPopup("The list of views", () => import("./ViewMenu.tsx"));
 
 /** Opens the list of views and panels. Unless `isCompact` is set, its label names the current view. */
 export function ViewSwitcher({ isCompact }: { readonly isCompact: boolean }): ReactNode {
-  const name = useView(({ view }) => `View: ${VIEWS[getViewName(view)].label}`);
+  const name = useViewState(({ view }) => `View: ${VIEWS[getViewName(view)].label}`);
   return (
     <PopupButton className="bar-view" name={name} popupKind="menu" popup={ViewMenu}>
       {isCompact ? "View" : name}

@@ -13,7 +13,7 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useDiagramLag } from "../../shared/hooks/diagramLag.ts";
 import { countListedWrites } from "./listCounts.ts";
 import { usePausedRun } from "./usePausedRun.ts";
@@ -34,11 +34,11 @@ function summarizeList(state: ViewState, list: WriteListName): string {
 }
 
 function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLeave: () => void }) {
-  const shard = useView(selectOpenShard);
-  const omittedClients = useView((state) => selectDrillResult(state)?.isolatedClients);
-  const total = useView((state) => countListedWrites(state)[list]);
+  const shard = useViewState(selectOpenShard);
+  const omittedClients = useViewState((state) => selectDrillResult(state)?.isolatedClients);
+  const total = useViewState((state) => countListedWrites(state)[list]);
   const { answer, problem, reachedAt } = useWriteList({ shard, omittedClients });
-  const now = useView((state) => state.virtualNow);
+  const now = useViewState((state) => state.virtualNow);
   const isOutdated = useDiagramLag() !== "none";
   if (problem !== undefined) return <FieldError>{problem}</FieldError>;
   if (answer === undefined || isOutdated)
@@ -70,13 +70,13 @@ function Writes({ list, onLeave }: { readonly list: WriteListName; readonly onLe
 }
 
 export function WriteListDialog({ list }: { readonly list: WriteListName }) {
-  const openDialog = useView((state) => state.openDialog);
+  const openDialog = useViewState((state) => state.openDialog);
   const leave = usePausedRun();
-  const shard = useView(selectOpenShard);
-  const isWithheld = useView(hasOpenQuestion);
-  const summary = useView((state) => summarizeList(state, list));
-  const counts = useView(useShallow(countListedWrites));
-  const isOnlyRisk = useView((state) => selectLossFigures(state).lost === 0) && counts.lost > 0;
+  const shard = useViewState(selectOpenShard);
+  const isWithheld = useViewState(hasOpenQuestion);
+  const summary = useViewState((state) => summarizeList(state, list));
+  const counts = useViewState(useShallow(countListedWrites));
+  const isOnlyRisk = useViewState((state) => selectLossFigures(state).lost === 0) && counts.lost > 0;
   const names = { lost: isOnlyRisk ? "Writes at risk" : "Lost writes", failed: "Failed writes" };
   return (
     <DialogFrame

@@ -6,7 +6,7 @@ import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
 import { classifyLosses } from "../../../store/writes/lostWrites.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useNarrationContext } from "../../shared/hooks/narrationContext.ts";
 import { describeListedWrite, explainFailure, explainLoss, FAILURE_LABELS } from "./writeListText.ts";
 
@@ -30,13 +30,13 @@ interface WriteRowProps extends RowProps<ListedWrite> {
 
 function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowProps) {
   const services = useServices();
-  const isSharded = useView((state) => state.sharded !== undefined);
+  const isSharded = useViewState((state) => state.sharded !== undefined);
   // A what-if preview is frozen, and a seek would go to the same time in the user's own run.
-  const canSeek = useView((state) => state.preview === undefined);
+  const canSeek = useViewState((state) => state.preview === undefined);
   const text = describeListedWrite(write, useNarrationContext(), isSharded);
   const { shard } = write;
   // Opening another shard would end the preview, too.
-  const canExplain = useView((state) => canSeek || getShownShard(state) === shard);
+  const canExplain = useViewState((state) => canSeek || getShownShard(state) === shard);
   const explain = (): void => {
     const { at, sequence } = moments.at(-1) ?? moments[0];
     onLeave();
@@ -89,7 +89,7 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
 
 export function LostWriteRow({ write, onLeave }: RowProps<LostWrite>) {
   const { ended, lost, isLate, outcome } = write;
-  const isAtRisk = useView((state) => {
+  const isAtRisk = useViewState((state) => {
     const losses = classifyLosses(state.sharded?.shards[write.shard] ?? state);
     if (outcome === "stranded" || losses.lost === 0) return true;
     return outcome === "doomed"

@@ -12,7 +12,7 @@ import {
   type LostWrite,
   MAX_LISTED_WRITES,
 } from "../../../../model/protocol/writes/writeList.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatItem, type ItemNameContext } from "../../../narration/itemNames.ts";
 import { formatProductValue } from "../../../narration/search/productNotes.ts";
 import { formatCount } from "../../../store/format.ts";
@@ -27,7 +27,7 @@ export function describeListedWrite(
   const name = formatItem(item, context, payload?.kind === "colour" ? undefined : payload?.name);
   const value = payload === undefined ? "" : formatProductValue(payload);
   const action = payload === undefined ? `Delete ${name}` : value === "" ? `Write ${name}` : `Set ${name} to ${value}`;
-  return `${action}, from ${shownName(client)}${isSharded ? ` to shard ${shardName(shard)}` : ""}`;
+  return `${action}, from ${displayName(client)}${isSharded ? ` to shard ${shardName(shard)}` : ""}`;
 }
 
 export const FAILURE_LABELS: Readonly<Record<FailureStep, string>> = {

@@ -4,7 +4,7 @@ import type { Ref } from "react";
 import { catalogParts } from "../../../../data/lessons/catalog.ts";
 import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { type CatalogRow, formatEntryNumber } from "./catalogRows.ts";
 import { startCatalogEntry } from "./startCatalogEntry.ts";
@@ -37,7 +37,7 @@ interface CatalogItemProps {
 function CatalogItem({ row, startRef }: CatalogItemProps) {
   const services = useServices();
   const close = useCloseDialog();
-  const isOpen = useView(({ scenario }) => scenario?.name === row.name);
+  const isOpen = useViewState(({ scenario }) => scenario?.name === row.name);
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const summaryId = `catalog-${row.name}`;
   const verb = isOpen ? "Restart" : "Start";

@@ -7,7 +7,7 @@ import { puzzleNames } from "../../../../data/puzzles/puzzles.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import {
   CatalogParts,
   type CatalogScope,
@@ -43,7 +43,7 @@ function describeResults(count: number, { query, scope }: CatalogFilter): string
 
 export function LessonsDialog() {
   const { store } = useServices();
-  const isInPuzzle = useView(isPuzzleOpen);
+  const isInPuzzle = useViewState(isPuzzleOpen);
   const rows = useMemo(loadCatalogRows, []);
   const [filter, setFilter] = useState<CatalogFilter>({ ...NO_FILTER, tab: isInPuzzle ? "puzzle" : "all" });
   const searchField = useRef<HTMLInputElement>(null);

@@ -14,7 +14,7 @@ import { FieldError } from "../../shared/controls/Field.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { buildShareUrl, LinkField } from "../../shared/controls/LinkField.tsx";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
-import { useCloseDialog, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { ActionSelectors } from "./ActionSelectors.tsx";
 import { TextField } from "./fields.tsx";
 import {
@@ -224,7 +224,7 @@ interface LessonEditorDialogProps {
 export default function LessonEditorDialog({ initialAction }: LessonEditorDialogProps) {
   const services = useServices();
   const { store } = services;
-  const lesson = useView((state) => state.lessonDraft);
+  const lesson = useViewState((state) => state.lessonDraft);
   useEffect(() => {
     if (initialAction === undefined) return;
     const prepare = initialAction === "addScene" ? addScene : reopenLessonEditor;

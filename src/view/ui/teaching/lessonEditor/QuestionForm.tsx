@@ -209,8 +209,8 @@ export function QuestionForm({ lesson, scene, plannedScene, onAsk }: QuestionFor
   const templateIndex = ask && templateIndexOf(ask.measure);
   const choices = (questions ?? []).map((question) => ({
     question,
-    value: `question-${templateIndexOf(question.askable.measure)}`,
-    label: `${question.askable.name}: ${formatMeasureValue(question.askable.measure, question.answer.value)}`,
+    value: `question-${templateIndexOf(question.template.measure)}`,
+    label: `${question.template.name}: ${formatMeasureValue(question.template.measure, question.answer.value)}`,
   }));
   const value = templateIndex === undefined ? "none" : `question-${templateIndex}`;
   const isListed = templateIndex === undefined || choices.some((choice) => choice.value === value);

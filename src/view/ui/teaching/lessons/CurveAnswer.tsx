@@ -9,7 +9,7 @@ import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { type SketchLane, selectSketchLane } from "../../../store/lessons/sketchLane.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { CurveField, type DrawQuestion } from "./CurveField.tsx";
 import { CurvePlot } from "./CurvePlot.tsx";
 import { curvePath, curveUnit, resampleCurve } from "./drawnCurve.ts";
@@ -22,13 +22,13 @@ interface FieldFrameProps {
 
 /** The labelled axes around a curve. */
 function FieldFrame({ question, lane, children }: FieldFrameProps) {
-  const { from, to, highest, replica } = lane;
+  const { from, to, yMax, replica } = lane;
   const middle = (toSeconds(from) + toSeconds(to)) / 2;
   return (
     <div>
       <p className="justify-between muted flex gap-0" aria-hidden="true">
         <span>
-          {highest} {curveUnit(question)}
+          {yMax} {curveUnit(question)}
         </span>
         <span>
           {lane.lane} of r{replica}
@@ -65,8 +65,8 @@ function submitCurve(services: AppServices): void {
 /** The field for the time from the question to its answer, and the button that submits the drawn curve. */
 export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
   const services = useServices();
-  const lane = useView(useShallow(selectSketchLane));
-  const sketch = useView(getDrawnCurve);
+  const lane = useViewState(useShallow(selectSketchLane));
+  const sketch = useViewState(getDrawnCurve);
   if (lane === undefined) return null;
   return (
     <div className="stack">
@@ -114,15 +114,15 @@ function describeLargestError(
 
 /** Shows both curves and describes their largest difference. */
 export function CurveOutcome({ question, truth, sketch }: CurveOutcomeProps) {
-  const lane = useView(useShallow(selectSketchLane));
+  const lane = useViewState(useShallow(selectSketchLane));
   if (lane === undefined) return null;
   const caption = sketch === undefined ? "The actual curve." : describeLargestError(question, truth, sketch, lane);
   return (
     <figure className="stack">
       <FieldFrame question={question} lane={lane}>
         <CurvePlot
-          guess={sketch === undefined ? "" : curvePath(sketch, lane.highest)}
-          truth={curvePath(truth.curve, lane.highest)}
+          guess={sketch === undefined ? "" : curvePath(sketch, lane.yMax)}
+          truth={curvePath(truth.curve, lane.yMax)}
           name={caption}
         />
       </FieldFrame>

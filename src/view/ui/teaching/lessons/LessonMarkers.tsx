@@ -11,7 +11,7 @@ import {
   selectLessonProgress,
 } from "../../../store/lessons/lessonProgress.ts";
 import { isPreviewShown } from "../../../store/search/searchPanel.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { useSearchPreview } from "../../shared/hooks/useSearchPreview.ts";
 import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
@@ -35,7 +35,7 @@ export function getHighlightedMember(progress: LessonProgress): Address | undefi
 
 /** The member that a diagram highlights for the open lesson. A preview shows another run, so it has no highlight. */
 export function useHighlightedMember(): Address | undefined {
-  return useView((state) => {
+  return useViewState((state) => {
     const progress = selectLessonProgress(state);
     return progress && state.preview === undefined ? getHighlightedMember(progress) : undefined;
   });
@@ -55,7 +55,7 @@ function computeRingBox(
 ): (Box & { readonly borderRadius?: string }) | undefined {
   const replica = replicas.find(({ replicaId }) => replicaId === member);
   // Learners are drawn smaller than voters.
-  const size = 2 * getHighlightRadius(replica?.ownSizes ?? sizes);
+  const size = 2 * getHighlightRadius(replica?.offRingSizes ?? sizes);
   if (replica !== undefined) return { x: replica.x, y: replica.y, width: size, height: size };
   if (member === CONTROLLER && controller !== undefined) {
     // The ring uses the margin above the box.
@@ -73,7 +73,7 @@ function computeRingBox(
 
 /** Shows each what-if value beside its replica. */
 function NumberPins({ layout }: { readonly layout: StageLayout }) {
-  const parameters = useView(({ whatIf }) => whatIf?.question.numbers);
+  const parameters = useViewState(({ whatIf }) => whatIf?.question.numbers);
   return placePins(layout, getNumberPins(parameters)).map(({ replica, box }) => (
     <span key={replica} className="what-if-pin large" style={toCssPosition(centreOf(box))}>
       <MemberWhatIfValues member={replica} />
@@ -83,13 +83,13 @@ function NumberPins({ layout }: { readonly layout: StageLayout }) {
 
 /** The marks of a lesson on the stage. Screen readers skip them, because the text of the lesson says the same. */
 export default function LessonMarkers({ layout }: { readonly layout: StageLayout }) {
-  const progress = useView(selectLessonProgress);
+  const progress = useViewState(selectLessonProgress);
   // Lessons on a sharded cluster refer to machines, which the shard grid highlights instead.
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
   // The markers describe the lesson's own run, so hide them during a preview.
-  const isPreview = useView(({ preview }) => preview !== undefined);
+  const isPreview = useViewState(({ preview }) => preview !== undefined);
   // Beside the search panel, the answering replica has a badge, and the lesson's text has the what-if values.
-  const isSearching = useView(isPreviewShown);
+  const isSearching = useViewState(isPreviewShown);
   const preview = useSearchPreview();
   const member = progress && getHighlightedMember(progress);
   const hasBadge =

@@ -20,7 +20,7 @@ import {
   type LessonProgress,
   selectLessonProgress,
 } from "../../../store/lessons/lessonProgress.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { UnbrokenText } from "./UnbrokenText.tsx";
 
 /** A title, and a second sentence in smaller type. */
@@ -145,8 +145,8 @@ export function LessonHeading({
 }
 
 export default function LessonNarration() {
-  const progress = useView(selectLessonProgress);
-  const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
+  const progress = useViewState(selectLessonProgress);
+  const isAwaited = useViewState(({ isAwaitingView }) => isAwaitingView);
   if (progress === undefined) return null;
   const narratedProgress = getNarratedProgress(progress, isAwaited);
   return <LessonHeading {...describeLessonStep(narratedProgress)} verdict={describeGuessResult(narratedProgress)} />;

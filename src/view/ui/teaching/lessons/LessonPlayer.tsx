@@ -28,7 +28,7 @@ import { focusNarration } from "../../shared/browser/useFocusRecovery.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { WhatIfAnswer } from "../whatIf/WhatIfAnswer.tsx";
 import { AnswerControls } from "./AnswerControls.tsx";
 import LessonNarration, { LessonHeading } from "./LessonNarration.tsx";
@@ -86,8 +86,8 @@ function shouldHideSettings(progress: LessonProgress): boolean {
 /** Goes to the next step or, at the end, to the next lesson or the lesson list. */
 function NextButton({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
-  const canReturn = useView((state) => getLessonToReturnTo(state) !== undefined);
-  const isLast = useView((state) => getNextLessonName(state) === undefined);
+  const canReturn = useViewState((state) => getLessonToReturnTo(state) !== undefined);
+  const isLast = useViewState((state) => getNextLessonName(state) === undefined);
   const isFinished = progress.step === "over";
   if (!isFinished && !canAdvanceScene(progress)) return null;
   const nextLabel = isLast ? "All lessons" : "Next lesson";
@@ -174,7 +174,7 @@ function FollowUp({ progress }: { readonly progress: LessonProgress }) {
 
 function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
   const question = progress.step === "asking" ? getSceneQuestion(progress) : undefined;
-  const name = useView(({ scenario }) => scenario?.name);
+  const name = useViewState(({ scenario }) => scenario?.name);
   // Focus a new lesson, except in an iframe, where that would steal the focus from the host page.
   useEffect(() => {
     if (name !== undefined && !isEmbedded() && document.activeElement?.closest("[role=dialog]") === null)
@@ -219,8 +219,8 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
 }
 
 function LoadingLesson() {
-  const question = useView(({ loadingScenario }) => loadingScenario?.lesson?.metadata.question ?? "");
-  const text = useView(isReplayLoading)
+  const question = useViewState(({ loadingScenario }) => loadingScenario?.lesson?.metadata.question ?? "");
+  const text = useViewState(isReplayLoading)
     ? { title: REPLAY_LOADING_TEXT, detail: "" }
     : { title: question, detail: "Loading the lesson…" };
   const narration = (
@@ -235,10 +235,10 @@ function LoadingLesson() {
 /** Renders the active lesson, its sandbox, or a placeholder while it loads. */
 export default function LessonPlayer() {
   const services = useServices();
-  const progress = useView(selectLessonProgress);
-  const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
-  const isFree = useView(isExploringLesson);
-  const isLoading = useView(isLessonLoading);
+  const progress = useViewState(selectLessonProgress);
+  const isAwaited = useViewState(({ isAwaitingView }) => isAwaitingView);
+  const isFree = useViewState(isExploringLesson);
+  const isLoading = useViewState(isLessonLoading);
   const isPlayed = progress !== undefined;
   useLessonLayout();
   useEffect(() => (isPlayed ? syncLessonWithRun(services) : undefined), [services, isPlayed]);

@@ -18,7 +18,7 @@ import { getAnswerViaReplica } from "../../../store/search/clientResults.ts";
 import { markResults } from "../../../store/search/markedResults.ts";
 import type { RevealedSearch } from "../../../store/search/searchState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { findStepSearch, NOT_FOUND_NOTE, useSearchReveal } from "./searchReveal.ts";
 
 /** A search answered by the client's local replica. */
@@ -48,10 +48,10 @@ function buildResultRows(comparison: SearchComparison, state: ViewState, replica
   const { config } = state;
   const answer = config && getAnswerViaReplica(comparison, { ...state, config }, replicaId);
   return (answer === undefined ? [] : markResults(comparison, answer).products).map((product) => {
-    const { item, isShown, mark } = product;
+    const { item, isInAnswer, mark } = product;
     const { label = "", value = "" } = (mark && getProductNote(product)) ?? {};
-    const price = isShown ? formatProductValue(item.payload) : "";
-    return { name: item.payload.name, isShown, price, mistake: `${label} ${value}`.trim() };
+    const price = isInAnswer ? formatProductValue(item.payload) : "";
+    return { name: item.payload.name, isShown: isInAnswer, price, mistake: `${label} ${value}`.trim() };
   });
 }
 
@@ -62,9 +62,9 @@ const MAX_NOWRAP_CHARS = 20;
 
 /** Renders nothing if the map or the search panel already shows the results. */
 export function LessonSearchResults() {
-  const isMap = useView(isSceneOnMap);
-  const isPreview = useView(({ preview }) => preview !== undefined);
-  const isPresenting = useView((state) => state.isPresenting);
+  const isMap = useViewState(isSceneOnMap);
+  const isPreview = useViewState(({ preview }) => preview !== undefined);
+  const isPresenting = useViewState((state) => state.isPresenting);
   if (useSearchReveal() || isMap) return null;
   // Outside a presentation the what-if answer covers the table, which must keep its size under the pointer.
   if (isPreview && isPresenting) return <PreviewResults />;
@@ -78,7 +78,7 @@ export function LessonSearchResults() {
 
 /** Shows the product that a client wrote and then failed to find, unless the table already lists it. */
 function MissingProduct() {
-  const sought = useView(
+  const sought = useViewState(
     useShallow((state) => {
       const progress = selectLessonProgress(state);
       if (progress?.step !== "answered" || getSceneAnswer(progress)?.value !== 0) return undefined;
@@ -97,7 +97,7 @@ function MissingProduct() {
 /** Renders nothing unless the step is about a search answered by the client's local replica. */
 function LocalResults() {
   const { session, store } = useServices();
-  const stepKey = useView((state) => {
+  const stepKey = useViewState((state) => {
     const progress = selectLessonProgress(state);
     return progress === undefined || findLocalSearch(state, progress) === undefined
       ? undefined
@@ -140,7 +140,7 @@ function hitToRow(hit: UserSearchHit, isShown: boolean): Row {
  * caught up by the time that run ends.
  */
 function PreviewResults() {
-  const { search, text } = useView(
+  const { search, text } = useViewState(
     useShallow((state) => {
       const progress = selectLessonProgress(state);
       const stepSearch = progress && findStepSearch(state, progress);

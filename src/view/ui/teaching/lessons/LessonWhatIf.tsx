@@ -3,17 +3,17 @@ import { useEffect } from "react";
 import { buildWhatIfInputs } from "../../../../data/scenarios/lessons/whatIfInputs.ts";
 import { startWhatIf } from "../../../controllers/lessons/whatIfPreviews.ts";
 import { getSceneQuestion, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { WhatIfPrompt } from "../whatIf/WhatIfPrompt.tsx";
 
 export function LessonWhatIf() {
   const services = useServices();
-  const progress = useView((state) => {
+  const progress = useViewState((state) => {
     const current = selectLessonProgress(state);
     // Offer the values only on the original run. The user's own changes could override them and make their text false.
     return current?.step === "answered" && !current.isChanged ? current : undefined;
   });
-  const isAwaited = useView(({ isAwaitingView, whatIf }) => isAwaitingView && whatIf === undefined);
+  const isAwaited = useViewState(({ isAwaitingView, whatIf }) => isAwaitingView && whatIf === undefined);
   useEffect(() => {
     const [question, from] = [progress && getSceneQuestion(progress), progress?.plan[progress.sceneIndex]?.at];
     const { drag } = question ?? {};

@@ -20,7 +20,7 @@ import {
 import { selectMessageDiagramSpan } from "../../../store/lessons/lessonProgress.ts";
 import { getPreviousWriteLatency } from "../../../store/lessons/whatIfState.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
 import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
 import { useHighlightedMember } from "./LessonMarkers.tsx";
@@ -48,11 +48,11 @@ const memberName = (member: Address) => (isClient(member) ? `client ${nameOf(mem
 function useStepMessages(): { readonly sequence: MessageSequence | undefined } | undefined {
   const services = useServices();
   const [from, to] = [
-    useView((state) => selectMessageDiagramSpan(state)?.from),
-    useView((state) => selectMessageDiagramSpan(state)?.to),
+    useViewState((state) => selectMessageDiagramSpan(state)?.from),
+    useViewState((state) => selectMessageDiagramSpan(state)?.to),
   ];
-  const preview = useView((state) => state.preview);
-  const hasWhatIf = useView(({ whatIf }) => whatIf !== undefined);
+  const preview = useViewState((state) => state.preview);
+  const hasWhatIf = useViewState(({ whatIf }) => whatIf !== undefined);
   const [result, setResult] = useState<{ readonly to: Micros; readonly sequence: MessageSequence | undefined }>();
   useEffect(() => {
     if (from === undefined || to === undefined) return undefined;
@@ -104,7 +104,7 @@ function ArrowLine({
   length,
   heightOf,
 }: ArrowProps) {
-  const hueOf = stableTermHues(useView(({ lanes }) => lanes.leaderships));
+  const hueOf = stableTermHues(useViewState(({ lanes }) => lanes.leaderships));
   if (sentAfter >= length) return null;
   const drawnFraction = Math.min(1, (length - sentAfter) / (arrivesAfter - sentAfter));
   const x = toPercent(Math.min(1, arrivesAfter / length));
@@ -154,7 +154,9 @@ function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly ga
 
 /** Marks how long the client waited before the what-if value was changed. */
 function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
-  const former = useView((state) => (state.preview === undefined ? undefined : getPreviousWriteLatency(state.whatIf)));
+  const former = useViewState((state) =>
+    state.preview === undefined ? undefined : getPreviousWriteLatency(state.whatIf),
+  );
   if (former === undefined || former > toMillis(length)) return null;
   const x = toPercent(former / toMillis(length));
   const isOnRight = 2 * former > toMillis(length);
@@ -176,7 +178,7 @@ function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
 }
 
 function Diagram({ sequence }: { readonly sequence: MessageSequence }) {
-  const cluster = useView(({ config }) => config?.cluster);
+  const cluster = useViewState(({ config }) => config?.cluster);
   const highlighted = useHighlightedMember();
   const { arrows, length, clientWait, search } = sequence;
   const members = sequenceParticipants(sequence);

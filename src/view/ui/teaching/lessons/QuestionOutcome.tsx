@@ -11,7 +11,7 @@ import {
 import type { Guess, SceneAnswer, SceneQuestion } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { CurveOutcome } from "./CurveAnswer.tsx";
 import { askAboutAnotherRun } from "./lessonNavigation.ts";
 import { MODE_CONDITION_PHRASES, replayQuestionInMode } from "./replayInMode.ts";
@@ -82,7 +82,7 @@ export function QuestionOutcome(props: OutcomeProps) {
 /** A link that plays the same question in another mode of replication. */
 export function OtherModeLink({ question: { again: mode } }: Pick<OutcomeProps, "question">) {
   const services = useServices();
-  const currentMode = useView(({ config }) => config?.cluster.mode);
+  const currentMode = useViewState(({ config }) => config?.cluster.mode);
   if (mode === undefined || currentMode === mode || currentMode === undefined) return null;
   return (
     <LinkButton onPress={() => replayQuestionInMode(services, mode)}>Replay {MODE_CONDITION_PHRASES[mode]}</LinkButton>
@@ -92,7 +92,7 @@ export function OtherModeLink({ question: { again: mode } }: Pick<OutcomeProps, 
 /** Links to try a wrong guess, to get another question, and to see the answer in another mode of replication. */
 export function FollowUpLinks({ question, truth, guess }: OutcomeProps) {
   const services = useServices();
-  const hasOtherMode = useView((state) => selectLessonProgress(state)?.lesson.metadata.another !== undefined);
+  const hasOtherMode = useViewState((state) => selectLessonProgress(state)?.lesson.metadata.another !== undefined);
   const isMissed = guess !== undefined && !isCorrectGuess(question, truth, guess);
   const trial = explainWrongGuess(question, truth, guess)?.trial;
   return (

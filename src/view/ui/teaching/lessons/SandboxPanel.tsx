@@ -15,7 +15,7 @@ import { performAction } from "../../shared/actions/performAction.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
-import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { RecoveryButtons } from "../remedies/RecoveryButtons.tsx";
 import { useRealRunView } from "../whatIf/useRealRunView.ts";
 import { ChoiceButton } from "./AnswerControls.tsx";
@@ -68,7 +68,7 @@ export function SandboxButtons() {
   const name = useRealRunView((state) => getFaultTarget(state)?.name);
   const isPartitioned = useRealRunView(({ disconnectedLinks }) => disconnectedLinks.length > 0);
   const cluster = useRealRunView(({ config }) => config?.cluster);
-  const showsLoad = useView(({ view }) => view === "load");
+  const showsLoad = useViewState(({ view }) => view === "load");
   const choice = (key: keyof typeof SANDBOX_ACTIONS, label: string) => (
     <ChoiceButton shortcut={key.toUpperCase()} label={label} onChoose={() => void SANDBOX_ACTIONS[key](services)} />
   );
@@ -90,8 +90,8 @@ export function describeSandbox(state: ViewState): { readonly title: string; rea
   const { scenario, undoRuns } = state;
   if (undoRuns.at(-1)?.scenario === scenario) {
     const diagramStory = isNarratedDiagram(state.view) ? state.shownStory : undefined;
-    const { sentence, reason } = diagramStory ?? selectShardedStory(state) ?? selectStory(state);
-    return { title: sentence, more: reason };
+    const { headline, reason } = diagramStory ?? selectShardedStory(state) ?? selectStory(state);
+    return { title: headline, more: reason };
   }
   const description = getOpenSandbox(state)?.about ?? "";
   return { title: description === "" ? "What if…" : description, more: "" };
@@ -99,7 +99,7 @@ export function describeSandbox(state: ViewState): { readonly title: string; rea
 
 function PlayLink() {
   const services = useServices();
-  const isPlaying = useView(({ isPlaying: playing }) => playing);
+  const isPlaying = useViewState(({ isPlaying: playing }) => playing);
   const Icon = isPlaying ? Pause : Play;
   return (
     <LinkButton isStandalone onPress={() => performAction(actionById("playPause"), services)}>
@@ -110,8 +110,8 @@ function PlayLink() {
 
 export function SandboxPanel() {
   const services = useServices();
-  const { title, more } = useEqualView(describeSandbox);
-  const isIdle = useView((state) => state.view !== "load" && areClientsIdle(state));
+  const { title, more } = useEqualViewState(describeSandbox);
+  const isIdle = useViewState((state) => state.view !== "load" && areClientsIdle(state));
   useEffect(() => playOnFirstCommand(services), [services]);
   return (
     <LessonPanel

@@ -9,7 +9,7 @@ import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/le
 import { selectSketchLane } from "../../../store/lessons/sketchLane.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { countLostWrites } from "../../../store/writes/lostWrites.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** Formats the metric's current value. Returns an empty string if there is none yet. */
 function formatMetricValue(state: ViewState, frame: Frame | undefined, { of, replica }: SceneMetric): string {
@@ -55,8 +55,8 @@ export function getVisibleMetric(state: ViewState): SceneMetric | undefined {
 
 export function SceneMetricDisplay() {
   const { frames } = useServices();
-  const figure = useView(getVisibleMetric);
-  const text = useView((state) => (figure === undefined ? "" : formatMetricValue(state, frames.latest, figure)));
+  const figure = useViewState(getVisibleMetric);
+  const text = useViewState((state) => (figure === undefined ? "" : formatMetricValue(state, frames.latest, figure)));
   if (figure === undefined || text === "") return null;
   return (
     <p className="lesson-figure large muted">

@@ -24,7 +24,7 @@ import { EMPTY_QUERY, type SearchQuery } from "../../../store/search/searchState
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView, type MainViewName, VIEWS } from "../../../store/views.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useWaitForView } from "../../shared/hooks/useViewReady.ts";
 
 /** Returns the lesson's nth search, counting from 1. */
@@ -52,12 +52,12 @@ function selectKeptDiagram(state: ViewState): DiagramName | undefined {
 
 function useSceneView(): void {
   const { store } = useServices();
-  const isMap = useView(isSceneOnMap);
-  const diagram = useView(selectSceneDiagram);
-  const isPlayed = useView((state) => selectLessonProgress(state) !== undefined);
-  const keptDiagram = useView(selectKeptDiagram);
-  const pair = useView(selectScenePair);
-  const count = useView(countVisibleSearches);
+  const isMap = useViewState(isSceneOnMap);
+  const diagram = useViewState(selectSceneDiagram);
+  const isPlayed = useViewState((state) => selectLessonProgress(state) !== undefined);
+  const keptDiagram = useViewState(selectKeptDiagram);
+  const pair = useViewState(selectScenePair);
+  const count = useViewState(countVisibleSearches);
   useEffect(() => {
     // `openView` would judge the view by the former run, until the lesson's first frame arrives.
     const showView = (view: MainViewName): void => store.getState().replaceViews([view]);
@@ -74,13 +74,13 @@ function useSceneView(): void {
     // The picture of two replicas chooses its own query.
     if (isMap && isPlayed && pair === undefined) store.getState().chooseQuery(getNthQuery(store.getState(), count));
   }, [store, isMap, isPlayed, pair, count]);
-  useWaitForView(useView(getStepViewKey));
+  useWaitForView(useViewState(getStepViewKey));
 }
 
 /** Closes the panels and other views while mounted, and restores them afterwards. An iframe has none to close. */
 export function useLessonLayout(): void {
   const { store } = useServices();
-  const hasLesson = useView(({ scenario }) => scenario !== undefined);
+  const hasLesson = useViewState(({ scenario }) => scenario !== undefined);
   const hadLesson = useRef(hasLesson);
   useLayoutEffect(() => {
     hadLesson.current = hasLesson;
@@ -101,7 +101,7 @@ export function useLessonLayout(): void {
     };
   }, [store]);
   // A puzzle stays mounted when its presentation starts.
-  const isPresenting = useView((state) => state.isPresenting);
+  const isPresenting = useViewState((state) => state.isPresenting);
   useLayoutEffect(() => {
     if (isPresenting) store.getState().resetSearch();
   }, [store, isPresenting]);

@@ -15,7 +15,7 @@ import type { RevealedSearch } from "../../../store/search/searchState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT, LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { useWaitForView } from "../../shared/hooks/useViewReady.ts";
 
@@ -79,8 +79,8 @@ export function findStepSearch(
 /** Marks the wrong results shortly after they appear, unless the lecturer controls the marks. */
 function useDelayedMarks(stepKey: string | undefined): void {
   const { store } = useServices();
-  const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
-  const isMarked = useView(hasLecturerMarkedResults);
+  const isAwaited = useViewState(({ isAwaitingView }) => isAwaitingView);
+  const isMarked = useViewState(hasLecturerMarkedResults);
   useEffect(() => {
     if (stepKey === undefined || isAwaited) return undefined;
     const timer = setTimeout(
@@ -96,8 +96,8 @@ export function useSearchReveal(): boolean {
   const { store } = useServices();
   const [isLarge, isCramped] = [useMediaQuery(LARGE_VIEWPORT), useMediaQuery(CRAMPED_VIEWPORT)];
   // A presentation has no text column, so the panel fits in a smaller viewport.
-  const hasRoom = useView(({ isPresenting }) => isLarge && (isPresenting || !isCramped)) && !isEmbedded();
-  const stepKey = useView((state) => {
+  const hasRoom = useViewState(({ isPresenting }) => isLarge && (isPresenting || !isCramped)) && !isEmbedded();
+  const stepKey = useViewState((state) => {
     const progress = selectLessonProgress(state);
     // The map already shows the products, and a what-if message diagram needs the space.
     if (isSceneOnMap(state) || selectPreviewSpan(state) !== undefined) return undefined;

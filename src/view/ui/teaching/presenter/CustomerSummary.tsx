@@ -5,7 +5,7 @@ import type { ClassCustomers, ClientAudience } from "../../../store/lessons/lect
 import { showsSlides } from "../../../store/lessons/lessonText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { summarizeCustomers } from "./customerText.ts";
 import { getPhoneShop, MANUAL_SHOP_KEY } from "./phoneShop.ts";
 import { handlePresenterInput } from "./presenterActions.ts";
@@ -24,11 +24,11 @@ interface PhonesProps {
   /** The size of the largest group, so that phones are drawn at the same scale in every group. */
   readonly maxPhones: number;
   /** The ratio of columns to rows. */
-  readonly shape: number;
+  readonly aspectRatio: number;
 }
 
-function Phones({ states, maxPhones, shape }: PhonesProps) {
-  const rows = Math.ceil(Math.sqrt(maxPhones / shape));
+function Phones({ states, maxPhones, aspectRatio }: PhonesProps) {
+  const rows = Math.ceil(Math.sqrt(maxPhones / aspectRatio));
   const row = Math.ceil(maxPhones / rows);
   const cells = states.map((state, index) => ({
     state,
@@ -46,19 +46,19 @@ function Phones({ states, maxPhones, shape }: PhonesProps) {
 
 function PhonesByClient({ shops }: { readonly shops: readonly ClientAudience[] }) {
   if (shops.length === 0 || shops.length > MAX_CLIENTS_SHOWN) return null;
-  const maxPhones = Math.max(...shops.map(({ phones }) => phones));
+  const maxPhones = Math.max(...shops.map(({ phoneCount }) => phoneCount));
   return (
     <ul className="class-session-crowd-picture">
-      {shops.map(({ name, phones, sees, price }) => (
+      {shops.map(({ name, phoneCount, sees, price }) => (
         <li key={name}>
           <p className="small nowrap tabular-nums">
             {name}{" "}
             <strong className={sees === "old" ? "stale-value" : undefined}>
               {sees === "nothing" ? "no response" : price}
             </strong>
-            <span className="sr-only">{`, ${plural(phones, "phone")}${sees === "old" ? " with a stale price" : ""}`}</span>
+            <span className="sr-only">{`, ${plural(phoneCount, "phone")}${sees === "old" ? " with a stale price" : ""}`}</span>
           </p>
-          <Phones states={Array.from({ length: phones }, () => sees)} maxPhones={maxPhones} shape={4} />
+          <Phones states={Array.from({ length: phoneCount }, () => sees)} maxPhones={maxPhones} aspectRatio={4} />
         </li>
       ))}
     </ul>
@@ -72,7 +72,7 @@ function Orders({ given, saved, lost, atRisk = 0 }: NonNullable<ClassCustomers["
   );
   return (
     <div className="class-session-crowd-picture" data-orders="">
-      <Phones states={states} maxPhones={given} shape={10} />
+      <Phones states={states} maxPhones={given} aspectRatio={10} />
     </div>
   );
 }
@@ -83,10 +83,10 @@ function concealPrice(client: ClientAudience): ClientAudience {
 
 export function CustomerSummary({ classSession }: { readonly classSession: ClassSessionView }) {
   const services = useServices();
-  const customers = useView(({ lecture }) => lecture?.classSession?.customers);
-  const isSent = useView((state) => getPhoneShop(state)?.key === MANUAL_SHOP_KEY);
-  const isMarked = useView((state) => getPhoneShop(state)?.key === state.lecture?.classSession?.markedShopId);
-  const hasKeys = useView(showsSlides);
+  const customers = useViewState(({ lecture }) => lecture?.classSession?.customers);
+  const isSent = useViewState((state) => getPhoneShop(state)?.key === MANUAL_SHOP_KEY);
+  const isMarked = useViewState((state) => getPhoneShop(state)?.key === state.lecture?.classSession?.markedShopId);
+  const hasKeys = useViewState(showsSlides);
   // Render nothing in a lesson if no phones are connected.
   if (customers === undefined || classSession.customers === "" || (classSession.here === 0 && !isSent)) return null;
   const { orders } = customers;

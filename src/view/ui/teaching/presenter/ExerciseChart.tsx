@@ -4,7 +4,7 @@
 import { scaleLinear } from "d3";
 import { type KeyboardEvent, useState } from "react";
 import { createPortal } from "react-dom";
-import { useEqualView, useServices } from "../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices } from "../../shared/hooks/appContext.ts";
 import { type ClassExercise, getProjectedExercise, getSubmissionKey, playSubmission } from "./classExercise.ts";
 import { describeExerciseMark, type ExerciseMark, groupExerciseResults } from "./exerciseResults.ts";
 import "./exerciseChart.css";
@@ -54,7 +54,7 @@ function Legend({ exercise, marks }: { readonly exercise: ClassExercise; readonl
           <Shape action={action} />
           <span className="grow">{say} </span>
           <strong className="tabular-nums">
-            {marks.reduce((sum, { press, runs }) => sum + (press.action === action ? runs : 0), 0)}
+            {marks.reduce((sum, { press, runCount }) => sum + (press.action === action ? runCount : 0), 0)}
           </strong>
         </li>
       ))}
@@ -90,7 +90,7 @@ function Chart({ exercise }: { readonly exercise: ClassExercise }) {
           ))}
         </div>
         {marks.map((mark, index) => {
-          const { press, runs, values } = mark;
+          const { press, runCount, values } = mark;
           // Marks at the same point are placed side by side.
           const overlapping = marks.filter((otherMark) => String(otherMark.values) === String(values));
           const offset = overlapping.indexOf(mark) - (overlapping.length - 1) / 2;
@@ -102,8 +102,8 @@ function Chart({ exercise }: { readonly exercise: ClassExercise }) {
               style={{
                 bottom: yAxis.positionOf(values[0]),
                 left: `calc(${xAxis.positionOf(values[1])} + ${offset} * var(--unit))`,
-                fontSize: `${getMarkScale(runs)}em`,
-                zIndex: MAX_SCALED_RUNS - Math.min(runs, MAX_SCALED_RUNS),
+                fontSize: `${getMarkScale(runCount)}em`,
+                zIndex: MAX_SCALED_RUNS - Math.min(runCount, MAX_SCALED_RUNS),
               }}
               tabIndex={mark === (selectedMark ?? marks[0]) ? 0 : -1}
               aria-label={`${describeExerciseMark(scheduled, mark)} Play this run.`}
@@ -131,7 +131,7 @@ function Chart({ exercise }: { readonly exercise: ClassExercise }) {
 }
 
 export function ExerciseChart() {
-  const exercise = useEqualView((state) => {
+  const exercise = useEqualViewState((state) => {
     const projected = getProjectedExercise(state);
     return projected?.isRevealed === true ? projected : undefined;
   });

@@ -6,7 +6,7 @@ import { encodeQrCode } from "../../shared/controls/encodeQrCode.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { QrCode } from "../../shared/controls/QrCode.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { handlePresenterInput } from "./presenterActions.ts";
 import { describeAttendance } from "./voteSummary.ts";
 import type { ClassSessionView } from "./windowChannel.ts";
@@ -77,7 +77,7 @@ export function ResponseCount({ classSession }: { readonly classSession: ClassSe
 /** Shows the QR code full screen. */
 export function JoinScreen({ classSession }: { readonly classSession: ClassSessionView }) {
   const services = useServices();
-  const networks = useView(({ lecture }) => lecture?.classSession?.addresses.length ?? 0);
+  const networks = useViewState(({ lecture }) => lecture?.classSession?.addresses.length ?? 0);
   const nextNetwork = (): void => {
     services.store.getState().showNextNetwork();
     const [address] = services.store.getState().lecture?.classSession?.addresses ?? [];

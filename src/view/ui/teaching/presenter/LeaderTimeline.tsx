@@ -3,7 +3,7 @@
 import { useMemo } from "react";
 import { type Micros, minTime, toSeconds } from "../../../../base/units.ts";
 import type { Leadership } from "../../../../model/protocol/frame.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { GREY_HUE, stableTermHues } from "../../drawing/figures/termHues.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import {
@@ -12,7 +12,7 @@ import {
   type OutageBar,
   selectVisibleOutages,
 } from "../../drawing/timeAxis/outageBars.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useGreyTerms } from "./useGreyTerms.ts";
 
 /** How much simulated time the timeline covers. */
@@ -29,7 +29,7 @@ export function layoutTermSegments(leaderships: readonly Leadership[], now: Micr
     const hasEnded = to !== undefined && to <= now;
     const [left, right] = [Math.max(begin, toSeconds(from)), hasEnded ? toSeconds(to) : end];
     if (right <= left) return [];
-    const label = `${shownName(replicaId)} ${hasEnded ? "led" : "leads"} term ${term}`;
+    const label = `${displayName(replicaId)} ${hasEnded ? "led" : "leads"} term ${term}`;
     return [
       { term, from, label, isLeading: !hasEnded, left: percentOf(left), width: percentOf(right) - percentOf(left) },
     ];
@@ -179,10 +179,10 @@ function ShardTerms({ leaders, outages, now }: ShardTermsProps) {
 
 /** Renders the timeline followed by the simulated clock. */
 export function LeaderTimeline() {
-  const shards = useView(({ allShards }) => allShards?.leaders);
-  const now = useView((state) => state.virtualNow);
-  const history = useView(selectVisibleOutages);
-  const clientCount = useView(({ clients }) => clients.length);
+  const shards = useViewState(({ allShards }) => allShards?.leaders);
+  const now = useViewState((state) => state.virtualNow);
+  const history = useViewState(selectVisibleOutages);
+  const clientCount = useViewState(({ clients }) => clients.length);
   const outages = useMemo(() => buildOutageBars(history, clientCount), [history, clientCount]);
   return (
     <div className="present-timeline grow small">
@@ -194,8 +194,8 @@ export function LeaderTimeline() {
 
 /** The leaders of one cluster, with a text where there is enough space. */
 function Terms({ now }: { readonly now: Micros }) {
-  const leaderships = useView(({ lanes }) => lanes.leaderships);
-  const hasLeaders = useView((state) => state.config !== undefined && axisKindOf(state).hasTerms);
+  const leaderships = useViewState(({ lanes }) => lanes.leaderships);
+  const hasLeaders = useViewState((state) => state.config !== undefined && axisKindOf(state).hasTerms);
   const terms = layoutTermSegments(leaderships, now);
   const gap = hasLeaders ? findLongestLeaderGap(terms) : undefined;
   const parts = assignTermLanes(terms);

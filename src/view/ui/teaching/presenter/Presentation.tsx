@@ -1,7 +1,7 @@
 /** Runs a presentation. A lesson gets slides, and any other run keeps the ordinary screen, enlarged. */
 import { type ReactNode, useEffect } from "react";
 import { showsSlides } from "../../../store/lessons/lessonText.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { CustomerSummary } from "./CustomerSummary.tsx";
 import { JoinScreen } from "./JoinCode.tsx";
 import { handlePresenterInput } from "./presenterActions.ts";
@@ -11,7 +11,7 @@ import "./enlargedScreen.css";
 
 export default function Presentation(): ReactNode {
   const services = useServices();
-  const hasSlides = useView(showsSlides);
+  const hasSlides = useViewState(showsSlides);
   const lecture = usePresentation();
   const { isBlack = false, room: classSession = null } = lecture ?? {};
   const isCovered = isBlack || classSession?.showsCode === true;

@@ -3,15 +3,15 @@ import { NotebookText, QrCodeIcon, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { showsSlides } from "../../../store/lessons/lessonText.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { openLecturerWindow } from "./presentationLifecycle.ts";
 import { handlePresenterInput } from "./presenterActions.ts";
 
 export default function PresenterTools(): ReactNode {
   const services = useServices();
-  const lectureId = useView(({ lecture }) => lecture?.id);
-  const hasClassSession = useView(({ lecture }) => lecture?.classSession !== undefined);
-  const hasKeys = useView(showsSlides);
+  const lectureId = useViewState(({ lecture }) => lecture?.id);
+  const hasClassSession = useViewState(({ lecture }) => lecture?.classSession !== undefined);
+  const hasKeys = useViewState(showsSlides);
   return (
     <>
       {hasClassSession ? (

@@ -7,7 +7,7 @@ import {
   selectLessonProgress,
 } from "../../../store/lessons/lessonProgress.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { LessonSearchResults } from "../lessons/LessonSearchResults.tsx";
 import { OtherModeLink } from "../lessons/QuestionOutcome.tsx";
 import { SandboxButtons } from "../lessons/SandboxPanel.tsx";
@@ -36,10 +36,10 @@ import "./presentedLesson.css";
 function LessonControls({ lecture }: { readonly lecture: LectureView }) {
   const services = useServices();
   const { next, otherVote, talkingSince } = lecture;
-  const progress = useView((state) => (isLessonLoading(state) ? undefined : selectLessonProgress(state)));
+  const progress = useViewState((state) => (isLessonLoading(state) ? undefined : selectLessonProgress(state)));
   const answeredQuestion = progress?.step === "answered" ? getSceneQuestion(progress) : undefined;
-  const canMark = useView((state) => getUpcomingShopKey(state) !== undefined);
-  const isPausedByLesson = useView((state) => getLessonPauseReason(state) !== undefined);
+  const canMark = useViewState((state) => getUpcomingShopKey(state) !== undefined);
+  const isPausedByLesson = useViewState((state) => getLessonPauseReason(state) !== undefined);
   return (
     <div className="present-steps stack flex-none text-centre">
       {talkingSince === null ? null : (
@@ -80,7 +80,7 @@ interface SlidesProps {
 
 export function Slides({ lecture, isCovered }: SlidesProps) {
   const services = useServices();
-  const isChangeable = useView(isExploringLesson);
+  const isChangeable = useViewState(isExploringLesson);
   useLessonLayout();
   if (lecture === undefined) return null;
   const { premise, title, more, actions, isVoting, options, room: classSession } = lecture;

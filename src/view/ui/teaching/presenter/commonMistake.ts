@@ -10,7 +10,7 @@ interface Mistake {
   /** The answer as text. A curve is named by its number. */
   readonly label: string;
   /** Its votes in the last round, or undefined if no votes were counted. */
-  readonly votes: number | undefined;
+  readonly voteCount: number | undefined;
   readonly reason: GuessReason;
 }
 
@@ -34,13 +34,13 @@ export function findCommonMistake(state: ViewState): Mistake | undefined {
   if (commonest === undefined || reason === undefined) return undefined;
   return {
     label: commonest.curve === "" ? `“${commonest.say}”` : `curve ${commonest.digit}`,
-    votes: commonest.hands,
+    voteCount: commonest.hands,
     reason,
   };
 }
 
 /** Whether the step that explains the mistake to the class is next or on screen. Without votes there is no such step. */
 export function getMistakeStep(state: ViewState): "next" | "shown" | undefined {
-  if (findCommonMistake(state)?.votes === undefined) return undefined;
+  if (findCommonMistake(state)?.voteCount === undefined) return undefined;
   return selectVotes(state).isExplained === true ? "shown" : "next";
 }

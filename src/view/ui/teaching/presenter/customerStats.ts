@@ -4,7 +4,7 @@ import { clientForPhone, findPhoneOrders, phoneOrderId } from "../../../../data/
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import type { RunProgress } from "../../../../model/protocol/session.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatProductValue } from "../../../narration/search/productNotes.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
 import type { ClassCustomers, ClientAudience } from "../../../store/lessons/lectureState.ts";
@@ -18,9 +18,9 @@ export function groupPhonesByClient(
 ): Pick<ClassCustomers, "product" | "shops"> {
   const clientViews = frame.clients.map(({ clientId }) => {
     const { replicaId, answer } = getClientResults(frame, comparison, clientId);
-    const phones = numbers.filter((number) => clientForPhone(number, frame.config.workload) === clientId).length;
-    const products = answer?.products.filter(({ isShown }) => isShown);
-    return { clientId, server: replicaId === undefined ? "" : shownName(replicaId), phones, products };
+    const phoneCount = numbers.filter((number) => clientForPhone(number, frame.config.workload) === clientId).length;
+    const products = answer?.products.filter(({ isInAnswer }) => isInAnswer);
+    return { clientId, server: replicaId === undefined ? "" : displayName(replicaId), phones: phoneCount, products };
   });
   const visited = clientViews.filter(({ phones }) => phones > 0);
   const allProducts = visited.flatMap(({ products }) => products ?? []);
@@ -31,7 +31,7 @@ export function groupPhonesByClient(
     return {
       name: formatClientName(clientId),
       server,
-      phones,
+      phoneCount: phones,
       sees,
       price: shownProduct === undefined ? "" : formatProductValue(shownProduct.item.payload),
     };
@@ -40,8 +40,12 @@ export function groupPhonesByClient(
 }
 
 /** Counts the phone orders issued so far, and how many were acknowledged, at risk, lost or discarded by a restore. */
-export function countOrderOutcomes({ inputs, commands, outcomes }: RunProgress): NonNullable<ClassCustomers["orders"]> {
-  const orderOutcomes = [...findPhoneOrders(inputs.commands.slice(0, commands)).keys()].map((number) =>
+export function countOrderOutcomes({
+  inputs,
+  commandCount,
+  outcomes,
+}: RunProgress): NonNullable<ClassCustomers["orders"]> {
+  const orderOutcomes = [...findPhoneOrders(inputs.commands.slice(0, commandCount)).keys()].map((number) =>
     outcomes.get(phoneOrderId(number)),
   );
   const countOutcome = (wantedOutcome: string) => orderOutcomes.filter((outcome) => outcome === wantedOutcome).length;

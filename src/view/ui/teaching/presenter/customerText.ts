@@ -9,7 +9,10 @@ import type { ClassSessionView } from "./windowChannel.ts";
 const MAX_NAMED_REPLICAS = 3;
 
 function countPhones(audiences: readonly ClientAudience[], view?: ClientAudience["sees"]): number {
-  return audiences.reduce((sum, { phones, sees }) => sum + (view === undefined || sees === view ? phones : 0), 0);
+  return audiences.reduce(
+    (sum, { phoneCount, sees }) => sum + (view === undefined || sees === view ? phoneCount : 0),
+    0,
+  );
 }
 
 function formatCountWithVerb(count: number, totalSuffix: string, singular: string, plural: string): string {
@@ -77,13 +80,13 @@ export function summarizeCustomers(
 }
 
 /** Tells the lecturer how many phones have reproduced the run. Empty if there is nothing to report. */
-function describeHashChecks({ here, checks, whyVotesOnly }: ClassSessionState): string {
+function describeHashChecks({ phoneCount, checks, whyVotesOnly }: ClassSessionState): string {
   const { same = 0, other = 0, cannot = 0 } = checks ?? {};
-  if (here === 0) return "";
-  const joinedText = `${formatCountWithVerb(here, "", "phone has", "phones have")} joined`;
+  if (phoneCount === 0) return "";
+  const joinedText = `${formatCountWithVerb(phoneCount, "", "phone has", "phones have")} joined`;
   if (whyVotesOnly !== undefined) return `${joinedText}. Phones can only vote, because ${whyVotesOnly}.`;
   if (same + other + cannot === 0) return "";
-  const quantifier = same < here ? `${same} ` : here === 1 ? "" : "all ";
+  const quantifier = same < phoneCount ? `${same} ` : phoneCount === 1 ? "" : "all ";
   return [
     same === 0 ? `${joinedText}.` : `${joinedText}, ${quantifier}in sync with this run.`,
     other === 0 ? "" : `${formatCountWithVerb(other, "", "has", "have")} diverged from this run.`,

@@ -25,7 +25,7 @@ import type { LectureView } from "./windowChannel.ts";
 export interface ExerciseMark {
   /** The earliest submission in the group. */
   readonly press: ExercisePress;
-  readonly runs: number;
+  readonly runCount: number;
   readonly values: readonly number[];
 }
 
@@ -33,7 +33,7 @@ export interface ExerciseMark {
 function computedRuns(exercise: ClassExercise): readonly ExerciseMark[] {
   const runs = getShownSubmissions(exercise).flatMap((press) => {
     const values = exercise.outcomes[getSubmissionKey(press)];
-    return values === undefined ? [] : [{ press, runs: 1, values }];
+    return values === undefined ? [] : [{ press, runCount: 1, values }];
   });
   const actionIndexOf = ({ press }: ExerciseMark) => press.action ?? exercise.scheduled.actions.length;
   return runs.toSorted((a, b) => actionIndexOf(a) - actionIndexOf(b) || a.press.step - b.press.step);
@@ -44,13 +44,13 @@ export function groupExerciseResults(exercise: ClassExercise): readonly Exercise
   for (const run of computedRuns(exercise)) {
     const key = `${run.press.action} ${run.values}`;
     const existing = marks.get(key);
-    marks.set(key, existing === undefined ? run : { ...existing, runs: existing.runs + 1 });
+    marks.set(key, existing === undefined ? run : { ...existing, runCount: existing.runCount + 1 });
   }
   return [...marks.values()];
 }
 
-export function describeExerciseMark(exercise: ScheduledExercise, { press, runs, values }: ExerciseMark): string {
-  const othersSuffix = runs === 1 ? "" : `, and ${runs - 1} more with this outcome`;
+export function describeExerciseMark(exercise: ScheduledExercise, { press, runCount, values }: ExerciseMark): string {
+  const othersSuffix = runCount === 1 ? "" : `, and ${runCount - 1} more with this outcome`;
   return `${describePress(exercise, press)}${othersSuffix}. ${describeExerciseOutcome(exercise, values)}`;
 }
 

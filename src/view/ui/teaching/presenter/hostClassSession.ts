@@ -40,7 +40,7 @@ export function hostClassSession(services: AppServices): () => void {
     const present = phones.filter(({ isHere }) => isHere);
     const withCheck = (result: RunCheck) => present.filter(({ check }) => check === result).length;
     const checks = { same: withCheck("same"), other: withCheck("other"), cannot: withCheck("cannot") };
-    const classSession: ClassSessionState = { ...previous, connection: "open", here: present.length, checks };
+    const classSession: ClassSessionState = { ...previous, connection: "open", phoneCount: present.length, checks };
     store.getState().rosterArrived(classSession, key, votes);
     run.takePhones(phones);
   };

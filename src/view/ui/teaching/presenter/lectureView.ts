@@ -102,8 +102,8 @@ const EMPTY_LESSON_FIELDS = {
 /** The view for a sandbox or a run without a lesson: its story and latest notice. */
 function buildRunView(state: ViewState) {
   const isTried = isExploringLesson(state);
-  const { sentence, reason } = state.shownStory ?? selectShardedStory(state) ?? selectStory(state);
-  const text = isTried ? describeSandbox(state) : { title: sentence, more: reason };
+  const { headline, reason } = state.shownStory ?? selectShardedStory(state) ?? selectStory(state);
+  const text = isTried ? describeSandbox(state) : { title: headline, more: reason };
   // A notice about branches and undo is of no use to a class, and would hide the story's reason.
   const notice = state.notice?.action === "undo" ? undefined : state.notice;
   return {
@@ -137,11 +137,11 @@ function buildMistakeView(state: ViewState, { step }: LessonProgress) {
   const mistake = step === "answered" ? findCommonMistake(state) : undefined;
   const blank = { refutation: "", trial: "", note: "", upcoming: "" };
   if (mistake === undefined) return blank;
-  const { label, votes, reason } = mistake;
+  const { label, voteCount, reason } = mistake;
   const explanation = `${reason.fact} ${reason.cost}`.trim();
   const trial = reason.trial === undefined ? "" : reason.trial.say || "try that answer";
-  if (votes === undefined) return { ...blank, trial, note: `If students say ${label}: ${explanation}` };
-  const text = `${votes} said ${label}. ${explanation}`;
+  if (voteCount === undefined) return { ...blank, trial, note: `If students say ${label}: ${explanation}` };
+  const text = `${voteCount} said ${label}. ${explanation}`;
   return getMistakeStep(state) === "shown"
     ? { ...blank, trial, refutation: text }
     : { ...blank, trial, upcoming: text };
@@ -152,7 +152,7 @@ function buildLessonView(state: ViewState, progress: LessonProgress) {
   const [question, truth, votes] = [getSceneQuestion(progress), getSceneAnswer(progress), selectVotes(state)];
   const options = buildOptions(state, progress);
   const text = describeLessonStep(progress);
-  const hasPhones = (state.lecture?.classSession?.here ?? 0) > 0;
+  const hasPhones = (state.lecture?.classSession?.phoneCount ?? 0) > 0;
   const hands =
     step === "asking" ? describeHandCount(votes, hasPhones) : step === "answered" ? summarizeVotes(votes, options) : "";
   const invitation = question?.kind === "draw" ? "Which curve is closest?" : "";

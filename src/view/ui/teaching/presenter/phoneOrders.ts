@@ -11,7 +11,7 @@ import type { AppServices } from "../../shared/hooks/appContext.ts";
  */
 export function takeDueOrders(pending: Map<number, number>, frame: Frame, progress: RunProgress): readonly Command[] {
   const { config, clients } = frame;
-  const executed = progress.inputs.commands.slice(0, progress.commands);
+  const executed = progress.inputs.commands.slice(0, progress.commandCount);
   const submittedOrders = findPhoneOrders(executed);
   const openByClient = new Map(clients.map((client) => [client.clientId, client.openRequestCount]));
   // In a paused run, the clients' counts do not yet include commands issued at the current time.

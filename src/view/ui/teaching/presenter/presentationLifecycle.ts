@@ -57,7 +57,7 @@ async function begin(services: AppServices): Promise<void> {
   if (interrupted !== undefined) followLecture(services, getSavedLectureName(interrupted));
   const timedLesson = interrupted && (await reopenLesson(services, interrupted));
   const clocks = {
-    began: interrupted?.began ?? Date.now(),
+    beganAt: interrupted?.began ?? Date.now(),
     timedLesson,
     timetableStart: interrupted?.course ?? undefined,
   };

@@ -83,7 +83,7 @@ export class RunBroadcaster {
     if (JSON.stringify(facts) === this.#lastStateKey) return;
     this.#lastStateKey = JSON.stringify(facts);
     const progress = await session.query("progress");
-    const reason = whyPhonesCannotFollow(progress.inputs.config, progress.events);
+    const reason = whyPhonesCannotFollow(progress.inputs.config, progress.eventCount);
     if (reason !== undefined) return this.#fallBackToVoting(reason);
     const link = this.#linkTo(progress.inputs);
     if (link.length > MAX_FOLLOWED_LINK_LENGTH) return this.#fallBackToVoting("this run’s link is too long");

@@ -102,14 +102,14 @@ function capturePosition(state: ViewState, realNow: number) {
 
 /** `realNow` is the wall-clock time in epoch milliseconds. */
 export function serializeLecture(state: ViewState, lecture: Lecture, realNow: number): string {
-  const { began, timetableStart = null, votes } = lecture;
+  const { beganAt, timetableStart = null, votes } = lecture;
   const exercises = Object.fromEntries(
     Object.entries(lecture.exercises ?? {}).map(([id, { presses, isRevealed }]) => [id, { presses, isRevealed }]),
   );
   const { followedLecture = null } = state;
   return JSON.stringify({
     leftAt: realNow,
-    began,
+    began: beganAt,
     course: timetableStart,
     followedLecture,
     choiceOrder: CHOICE_ORDER,

@@ -59,10 +59,10 @@ function endOfScene({ lesson, sceneIndex, step }: LessonProgress, minutes: numbe
  */
 export function getLectureTiming(
   state: ViewState,
-  { began, timedLesson, timetableStart }: Lecture,
+  { beganAt, timedLesson, timetableStart }: Lecture,
 ): Pick<LectureView, "began" | "plan"> {
   const progress = selectTimedProgress(state);
-  if (progress === undefined) return { began, plan: null };
+  if (progress === undefined) return { began: beganAt, plan: null };
   const timetable = findTimetable(state);
   if (
     timetableStart === undefined ||
@@ -71,7 +71,7 @@ export function getLectureTiming(
   ) {
     const { minutes } = progress.lesson.metadata;
     return {
-      began: timedLesson?.began ?? began,
+      began: timedLesson?.began ?? beganAt,
       plan: { scene: endOfScene(progress, minutes), whole: minutes, lessons: [] },
     };
   }

@@ -11,7 +11,7 @@ import { ACTIONS } from "../../shared/actions/actions.ts";
 import { closeTopmostLayer } from "../../shared/actions/dismissibleLayers.ts";
 import { togglePresentation } from "../../shared/actions/fullscreen.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
-import { type AppServices, useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { handleSandboxKey, playOnFirstCommand } from "../lessons/sandbox.ts";
 import { hostClassSession } from "./hostClassSession.ts";
 import { buildLectureView } from "./lectureView.ts";
@@ -66,7 +66,7 @@ export function useProjector(): void {
       if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.focus();
     };
   }, [store]);
-  const attribute = useView(isScreenEnlarged) ? "data-projector" : "data-presenter";
+  const attribute = useViewState(isScreenEnlarged) ? "data-projector" : "data-presenter";
   useLayoutEffect(() => {
     document.documentElement.setAttribute(attribute, "");
     return () => document.documentElement.removeAttribute(attribute);
@@ -118,7 +118,7 @@ function useKeys(): void {
 /** Sends every change to the lecturer's window, and executes the messages from there. */
 function useLecturerChannel(lecture: LectureView | undefined): void {
   const services = useServices();
-  const id = useView(({ lecture }) => lecture?.id);
+  const id = useViewState(({ lecture }) => lecture?.id);
   const line = useRef<WindowChannel<ProjectorMessage>>(undefined);
   const sendLecture = useEffectEvent(() => lecture && line.current?.send({ kind: "shows", lecture }));
   const hear = useEffectEvent((request: LecturerWindowMessage) =>
@@ -146,7 +146,7 @@ function useLecturerChannel(lecture: LectureView | undefined): void {
 /** Saves the lecture as it changes, so that it resumes after a reload. */
 function useLectureAutosave(): void {
   const { store } = useServices();
-  const id = useView(({ lecture }) => lecture?.id);
+  const id = useViewState(({ lecture }) => lecture?.id);
   useEffect(() => {
     if (id === undefined) return undefined;
     setHistoryLectureId(id);
@@ -164,17 +164,17 @@ function useLectureAutosave(): void {
 /** Runs a presentation while mounted, and returns its view model. */
 export function usePresentation(): LectureView | undefined {
   const services = useServices();
-  const lesson = useView((state) => selectLessonProgress(state)?.lesson);
+  const lesson = useViewState((state) => selectLessonProgress(state)?.lesson);
   useProjector();
   useKeys();
   useEffect(keepScreenOn, []);
   useEffect(() => void notifyOnError(services, () => startPresenting(services)), [services]);
   useEffect(() => (lesson === undefined ? undefined : syncLessonWithRun(services)), [services, lesson]);
-  const isFree = useView(isExploringLesson);
+  const isFree = useViewState(isExploringLesson);
   useEffect(() => (isFree ? playOnFirstCommand(services) : undefined), [services, isFree]);
   const { store } = services;
-  const isBegun = useView(({ lecture }) => lecture !== undefined);
-  const isLoading = useView(isLessonLoading);
+  const isBegun = useViewState(({ lecture }) => lecture !== undefined);
+  const isLoading = useViewState(isLessonLoading);
   // biome-ignore lint/correctness/useExhaustiveDependencies: its clock restarts with each lesson
   useEffect(() => {
     const state = store.getState();
@@ -183,7 +183,7 @@ export function usePresentation(): LectureView | undefined {
   }, [store, lesson, isBegun, isLoading]);
   useLectureAutosave();
   useEffect(() => (isBegun ? hostClassSession(services) : undefined), [services, isBegun]);
-  const lecture = useEqualView(buildLectureView);
+  const lecture = useEqualViewState(buildLectureView);
   useLecturerChannel(lecture);
   return lecture;
 }

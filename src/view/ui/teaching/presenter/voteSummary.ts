@@ -105,7 +105,7 @@ export function buildClassSessionView(state: ViewState, votes: Votes, revealedCo
     CONNECTION_MESSAGES[connection] ||
     (address === "" ? "This computer is not on a network that phones can reach." : "");
   // A phone that voted and then went to sleep still counts towards the total.
-  const here = revealedCount === 0 ? Math.max(classSession.here, answered) : classSession.here;
+  const here = revealedCount === 0 ? Math.max(classSession.phoneCount, answered) : classSession.phoneCount;
   const moves = countAnswerChanges(votes, revealedCount);
   return {
     address,

@@ -2,7 +2,7 @@
 import { Check, X } from "lucide-react";
 import { useState } from "react";
 import type { Puzzle, PuzzleOutcome } from "../../../../model/protocol/lessons/puzzle.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { formatGoalMetric, type GoalMetric, getGoalReadingAt } from "./puzzleText.ts";
 
 function GoalRow({ figure, hasEnded }: { readonly figure: GoalMetric; readonly hasEnded: boolean }) {
@@ -34,10 +34,10 @@ interface GoalProps {
 
 /** Keeps the previous values while a new outcome is being computed. */
 export function GoalMetrics({ puzzle, outcome }: GoalProps) {
-  const currentReading = useView(({ virtualNow }) => outcome && getGoalReadingAt(outcome, virtualNow));
+  const currentReading = useViewState(({ virtualNow }) => outcome && getGoalReadingAt(outcome, virtualNow));
   const [last, setLast] = useState(currentReading);
   if (outcome !== undefined && currentReading !== last) setLast(currentReading);
-  const isPast = useView(({ virtualNow }) => last !== undefined && last.at <= virtualNow);
+  const isPast = useViewState(({ virtualNow }) => last !== undefined && last.at <= virtualNow);
   const reading = isPast ? last : undefined;
   const hasEnded = reading?.at === puzzle.until;
   return (

@@ -5,7 +5,7 @@ import { isOverloadPuzzle } from "../../../../model/protocol/lessons/puzzle.ts";
 import type { PuzzleMove } from "../../../../model/protocol/lessons/puzzleMoves.ts";
 import type { LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { takeBackMove } from "./attempts.ts";
 import { describePuzzleMove } from "./puzzleText.ts";
 
@@ -22,9 +22,9 @@ interface MovesProps {
 
 export function MoveList({ scenario, moves, hasEnded }: MovesProps) {
   const services = useServices();
-  const isPresenting = useView((state) => state.isPresenting);
+  const isPresenting = useViewState((state) => state.isPresenting);
   const hint = isOverloadPuzzle(scenario.puzzle) ? OVERLOAD_MOVE_HINT : MOVE_HINT;
-  const moveHint = useView(({ sharded }) => (sharded === undefined ? hint : SHARDED_MOVE_HINT));
+  const moveHint = useViewState(({ sharded }) => (sharded === undefined ? hint : SHARDED_MOVE_HINT));
   const { puzzle } = scenario;
   const numbers = Array.from({ length: Math.max(moves.length, hasEnded ? 0 : puzzle.moves) }, (_, index) => index + 1);
   if (numbers.length === 0) return null;

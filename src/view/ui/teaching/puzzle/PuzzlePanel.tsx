@@ -17,7 +17,7 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { LinkField } from "../../shared/controls/LinkField.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { LessonPanel } from "../lessons/LessonPanel.tsx";
 import { PresentButton } from "../lessons/PresentButton.tsx";
@@ -50,7 +50,7 @@ interface AttemptProps {
 /** The time until the goal is judged, as a bar that runs out. */
 function TimeLeft({ scenario: { puzzle } }: AttemptProps) {
   const duration = puzzle.until - puzzle.from;
-  const timeLeft = useView(({ virtualNow }) => Math.min(duration, Math.max(0, puzzle.until - virtualNow)));
+  const timeLeft = useViewState(({ virtualNow }) => Math.min(duration, Math.max(0, puzzle.until - virtualNow)));
   return (
     <p className="row muted tabular-nums nowrap">
       <span className="puzzle-time grow" aria-hidden="true">
@@ -63,7 +63,7 @@ function TimeLeft({ scenario: { puzzle } }: AttemptProps) {
 
 function PuzzleHeader({ scenario, index, stage }: AttemptProps) {
   const services = useServices();
-  const isPresenting = useView((state) => state.isPresenting);
+  const isPresenting = useViewState((state) => state.isPresenting);
   const name = index < 0 ? "Puzzle" : `Puzzle ${index + 1} of ${puzzleNames.length}`;
   const leave = isPresenting ? "End the presentation" : "Leave the puzzle";
   return (
@@ -86,7 +86,7 @@ function PuzzleHeader({ scenario, index, stage }: AttemptProps) {
 
 /** The task, or at the end the outcome with its reason. Screen readers announce each change. */
 function TaskOrOutcome({ scenario: { puzzle }, attempt, stage }: AttemptProps) {
-  const failureText = useView((state) => (stage === "missed" ? explainPuzzleFailure(puzzle, attempt, state) : ""));
+  const failureText = useViewState((state) => (stage === "missed" ? explainPuzzleFailure(puzzle, attempt, state) : ""));
   const friend = puzzle.friend === undefined ? "" : ` Your friend needed ${formatMoveCount(puzzle.friend)}.`;
   const [title, detail] =
     stage === "solved"
@@ -144,7 +144,7 @@ function PuzzleControls({ hints, onHint, ...props }: PuzzleControlsProps) {
   const services = useServices();
   const { scenario, index: place, attempt, stage } = props;
   const { openDialog, openPanel, openView } = services.store.getState();
-  const isCluster = useView(({ sharded }) => sharded === undefined);
+  const isCluster = useViewState(({ sharded }) => sharded === undefined);
   const [label, perform] = getPrimaryAction(services, props);
   const advance = () => {
     services.store.getState().advancePuzzle();
@@ -154,7 +154,7 @@ function PuzzleControls({ hints, onHint, ...props }: PuzzleControlsProps) {
   // The embedded app has no panels.
   const canMove = stage === "waiting" && !isEmbedded();
   const isOverload = isOverloadPuzzle(scenario.puzzle);
-  const showsLoad = useView(({ view }) => view === "load");
+  const showsLoad = useViewState(({ view }) => view === "load");
   const allHints = scenario.puzzle.hints.length;
   const hasOtherHint = allHints > Math.min(hints, 1);
   const options: readonly (readonly [say: string, isOpen: boolean, go: () => unknown])[] = [
@@ -213,8 +213,8 @@ function OpenPuzzle({ scenario }: Pick<AttemptProps, "scenario">) {
   const [attempt, setTried] = useState<PuzzleAttempt>({ moves: [] });
   const [hints, setHints] = useState(0);
   const index = useMemo(() => (isBuiltInPuzzle(scenario) ? puzzleNames.indexOf(scenario.name) : -1), [scenario]);
-  const stage = useView((state) => getPuzzleStage(puzzle, attempt, state));
-  const isPresenting = useView((state) => state.isPresenting);
+  const stage = useViewState((state) => getPuzzleStage(puzzle, attempt, state));
+  const isPresenting = useViewState((state) => state.isPresenting);
   const { length: moves } = attempt.moves;
   const isOver = stage === "solved" || stage === "missed";
   useEffect(() => watchPuzzleAttempts(services, scenario, setTried), [services, scenario]);
@@ -248,8 +248,8 @@ function OpenPuzzle({ scenario }: Pick<AttemptProps, "scenario">) {
 }
 
 export default function PuzzlePanel() {
-  const scenario = useView((state) => state.scenario);
-  const isPresenting = useView((state) => state.isPresenting);
+  const scenario = useViewState((state) => state.scenario);
+  const isPresenting = useViewState((state) => state.isPresenting);
   useLessonLayout();
   const { store } = useServices();
   const puzzle = scenario?.puzzle;

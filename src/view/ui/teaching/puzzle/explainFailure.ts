@@ -157,8 +157,8 @@ export function explainPuzzleFailure(
       ? undefined
       : explainRequirement(requirement, value ?? 0, puzzle, state);
   });
-  const { sentence, reason } = selectShardedStory(state) ?? selectStory(state);
+  const { headline, reason } = selectShardedStory(state) ?? selectStory(state);
   return (
-    outcome.ruleViolation ?? causes.find(Boolean) ?? outcome.readings.at(-1)?.uncheckedReason ?? `${sentence} ${reason}`
+    outcome.ruleViolation ?? causes.find(Boolean) ?? outcome.readings.at(-1)?.uncheckedReason ?? `${headline} ${reason}`
   );
 }

@@ -2,13 +2,13 @@
 
 import { createKillCommand, type UserCommand } from "../../../../model/protocol/commands.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 export function useVoters(): readonly ReplicaSummary[] {
-  return useView((state) => state.replicas).filter(({ membership = "voter" }) => membership === "voter");
+  return useViewState((state) => state.replicas).filter(({ membership = "voter" }) => membership === "voter");
 }
 
 export const isStopped = ({ alive, conditions }: ReplicaSummary) => !alive || conditions.paused;
@@ -23,7 +23,7 @@ export function FaultButton({ replica }: { readonly replica: ReplicaSummary }) {
   const [verb, command] = chooseFaultStep(replica);
   return (
     <Button kind="main" onClick={() => void dispatchCommand(services, command, { resume: "always" })}>
-      {verb} {shownName(replica.replicaId)}
+      {verb} {displayName(replica.replicaId)}
     </Button>
   );
 }

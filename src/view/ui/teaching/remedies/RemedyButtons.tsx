@@ -4,12 +4,12 @@ import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { OVERLOAD_REMEDIES } from "./remedies.ts";
 
 export function RemedyButtons({ isCompact = false }: { readonly isCompact?: boolean }) {
   const services = useServices();
-  const config = useView((state) => state.config);
+  const config = useViewState((state) => state.config);
   if (config === undefined) return null;
   return (
     <div className={isCompact ? "row wrap" : "stack"}>

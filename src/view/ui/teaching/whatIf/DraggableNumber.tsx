@@ -2,7 +2,7 @@
 import { ChevronLeft, ChevronRight } from "lucide-react";
 import { type PointerEvent, useRef } from "react";
 import { formatWhatIfValue } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import "./whatIf.css";
 
 /** How far the pointer moves per value, as a multiple of the control's height. */
@@ -31,9 +31,9 @@ interface DraggableNumberProps {
 
 export function DraggableNumber({ index: at, isCopy = false }: DraggableNumberProps) {
   const services = useServices();
-  const number = useView(({ whatIf }) => whatIf?.question.numbers[at]);
-  const valueIndex = useView(({ whatIf }) => whatIf?.chosen[at] ?? 0);
-  const isMarked = useView(
+  const number = useViewState(({ whatIf }) => whatIf?.question.numbers[at]);
+  const valueIndex = useViewState(({ whatIf }) => whatIf?.chosen[at] ?? 0);
+  const isMarked = useViewState(
     ({ whatIf, isPresenting }) => whatIf?.activeIndex === at && whatIf.chosen.length > 1 && (isPresenting || at > 0),
   );
   const grip = useRef<DragState>(undefined);

@@ -7,7 +7,7 @@ import type { Micros } from "../../../../base/units.ts";
 import { startWhatIf } from "../../../controllers/lessons/whatIfPreviews.ts";
 import { createQuorumWhatIf } from "../../../controllers/replication/quorumReplay.ts";
 import { countLostWrites } from "../../../store/writes/lostWrites.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useRealRunView } from "./useRealRunView.ts";
 import { WhatIfPrompt } from "./WhatIfPrompt.tsx";
 
@@ -21,7 +21,7 @@ interface StoryWhatIfProps {
 export default function StoryWhatIf({ causeAt, question }: StoryWhatIfProps) {
   const services = useServices();
   const lostCount = useRealRunView((state) => (state.preview === undefined ? countLostWrites(state).total : undefined));
-  const isAvailable = useView(({ whatIf }) => whatIf !== undefined);
+  const isAvailable = useViewState(({ whatIf }) => whatIf !== undefined);
   // Renew the offer after each loss, because the previews end there. Never base an offer on a preview's own state.
   useEffect(() => {
     const offer = lostCount === undefined ? undefined : createQuorumWhatIf(services.store.getState(), causeAt);

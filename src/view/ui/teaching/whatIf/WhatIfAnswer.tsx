@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { describeWhatIfResult } from "../../../controllers/lessons/whatIfHeadline.ts";
 import { selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import "./whatIf.css";
 
 interface WhatIfAnswerProps {
@@ -19,7 +19,7 @@ interface WhatIfAnswerProps {
  * Shows the what-if answer over its children. They keep their space, so that the dragged value stays under the pointer.
  */
 export function WhatIfAnswer({ className, title, detail, children }: WhatIfAnswerProps) {
-  const whatIf = useView(selectActiveWhatIf);
+  const whatIf = useViewState(selectActiveWhatIf);
   const text = whatIf && describeWhatIfResult(whatIf);
   return (
     <div className="what-if-words" data-moved={text === undefined ? undefined : ""}>

@@ -2,16 +2,16 @@
 import { splitWhatIfQuestion } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
 import { selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { DraggableNumber } from "./DraggableNumber.tsx";
 
 /** Explains how to start or, after a change, links back to the real run. */
 function Hint({ isSeveral }: { readonly isSeveral: boolean }) {
   const services = useServices();
-  const isMoved = useView((state) => selectActiveWhatIf(state) !== undefined);
-  const isPresenting = useView((state) => state.isPresenting);
-  const isSuggested = useView(({ whatIf }) => whatIf?.suggested !== undefined);
+  const isMoved = useViewState((state) => selectActiveWhatIf(state) !== undefined);
+  const isPresenting = useViewState((state) => state.isPresenting);
+  const isSuggested = useViewState(({ whatIf }) => whatIf?.suggested !== undefined);
   const toggle = (): void =>
     isMoved ? services.store.getState().resetWhatIf() : services.store.getState().answerWhatIf();
   const keys = `Press < or >.${isSeveral ? " N switches numbers." : ""}`;
@@ -43,11 +43,11 @@ function QuestionPieces({ pieces }: { readonly pieces: readonly (string | number
 }
 
 export function WhatIfPrompt() {
-  const question = useView(({ whatIf }) => whatIf?.question);
+  const question = useViewState(({ whatIf }) => whatIf?.question);
   // Tests and benchmarks wait for this attribute, which changes when a preview is shown.
   useRootAttribute(
     "preview",
-    useView(({ preview }) => preview),
+    useViewState(({ preview }) => preview),
   );
   useRootAttribute("whatIf", question === undefined ? undefined : "");
   if (question === undefined) return null;

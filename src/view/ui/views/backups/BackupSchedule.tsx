@@ -6,7 +6,7 @@ import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { canStartBackups, describeBackupSchedule } from "../../../narration/backups/backupStories.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 const BACKUP_INTERVAL = seconds(10);
 const KEPT_BACKUPS = 3;
@@ -14,7 +14,7 @@ const KEPT_BACKUPS = 3;
 /** When the script takes its last backup; 0 if it takes none, and undefined until that is known. */
 function useLastScriptedBackup(): Micros | undefined {
   const services = useServices();
-  const script = useView(({ runId, extent }) => `${runId} ${extent.scriptEnd}`);
+  const script = useViewState(({ runId, extent }) => `${runId} ${extent.scriptEnd}`);
   const [lastBackup, setLastBackup] = useState<{ readonly script: string; readonly at: Micros }>();
   useEffect(() => {
     void notifyOnError(services, async () => {
@@ -37,7 +37,7 @@ export function BackupSchedule({ overview }: { readonly overview: BackupOverview
     dispatchCommand(
       services,
       { kind: "backup", keep: Math.max(KEPT_BACKUPS, backups.length), interval: BACKUP_INTERVAL },
-      { resume: "always", isReal: true },
+      { resume: "always", playsRealTime: true },
     );
   return (
     <>

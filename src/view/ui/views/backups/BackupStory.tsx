@@ -7,7 +7,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { type BackupNarration, narrateBackups } from "../../../narration/backups/backupStories.ts";
 import { nameItem } from "../../../narration/backups/restoreText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { DiagramStory } from "../parts/diagramFrame/DiagramStory.tsx";
 import { BackupSchedule } from "./BackupSchedule.tsx";
 import { RestoreReplicaButton } from "./RestoreReplicaButton.tsx";
@@ -24,7 +24,7 @@ function StartButton() {
 
 export function UnsupportedStory() {
   return (
-    <DiagramStory sentence="This cluster cannot take backups." reason="The example run has a cluster that can.">
+    <DiagramStory headline="This cluster cannot take backups." reason="The example run has a cluster that can.">
       <StartButton />
     </DiagramStory>
   );
@@ -45,9 +45,9 @@ function NextStep({ phase, overview }: Pick<BackupNarration, "phase"> & { readon
 }
 
 export function BackupStory({ overview }: { readonly overview: BackupOverview | undefined }) {
-  const isPlaying = useView((state) => state.isPlaying);
+  const isPlaying = useViewState((state) => state.isPlaying);
   usePauseToDecide(overview);
-  if (overview === undefined) return <DiagramStory sentence="Backups" reason="" />;
+  if (overview === undefined) return <DiagramStory headline="Backups" reason="" />;
   const { phase, ...story } = narrateBackups(overview);
   const notes: Partial<Record<typeof phase, string>> = {
     intact: "Ordinary writes add and remove products, so the count can vary.",

@@ -8,7 +8,7 @@ import { getSceneQuestion, isExploringLesson, selectLessonProgress } from "../..
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
 import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
@@ -42,11 +42,11 @@ function canChangeRun(state: ViewState): boolean {
 
 function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
   const { answer, problem } = useRunQuery(fetchBackups);
-  const isExploring = useView(isExploringLesson);
-  const hidesContents = useView(isQuestionOpen);
+  const isExploring = useViewState(isExploringLesson);
+  const hidesContents = useViewState(isQuestionOpen);
   // The story starts with a single button, which deletes the products.
   const phase = answer && narrateBackups(answer).phase;
-  const hasControls = useView(canChangeRun) && !(hasStory && (phase === "intact" || phase === "unprotected"));
+  const hasControls = useViewState(canChangeRun) && !(hasStory && (phase === "intact" || phase === "unprotected"));
   return (
     <>
       <DiagramFrame
@@ -82,7 +82,7 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
 
 export default function BackupsDiagram() {
   const unsupportedReason = useUnsupportedReason("backups");
-  const hasStory = useView(hasDiagramStory) && !isEmbedded();
+  const hasStory = useViewState(hasDiagramStory) && !isEmbedded();
   if (unsupportedReason === undefined) return <RecordedBackups hasStory={hasStory} />;
   return (
     <>

@@ -6,7 +6,7 @@ import { restoreCluster } from "../../../controllers/backups/restoreCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { describeCost } from "../../../narration/backups/restoreText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { RestoreResult } from "./RestoreResult.tsx";
 import { RestoreSlider } from "./RestoreSlider.tsx";
 import { listOfferedPoints } from "./restorePoints.ts";
@@ -26,11 +26,11 @@ function isRecovered({ clusterRestores, deletion }: BackupOverview): boolean {
 
 export function RestoreControls({ overview, children }: RestoreControlsProps) {
   const services = useServices();
-  const isPlaying = useView((state) => state.isPlaying);
+  const isPlaying = useViewState((state) => state.isPlaying);
   const [replaysLog, setReplaysLog] = useState(false);
   const [choice, setChoice] = useState({ to: NEVER, restores: 0 });
   const { category, problem, writes } = overview;
-  const restores = overview.clusterRestores.length;
+  const restoreCount = overview.clusterRestores.length;
   const points = listOfferedPoints(overview, replaysLog);
   const point = points.findLast(({ to }) => to <= choice.to) ?? points[0];
   if (point === undefined || problem !== undefined)
@@ -40,9 +40,9 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
         <p>{problem}</p>
       </>
     );
-  const showsResult = isRecovered(overview) && choice.restores !== restores;
+  const showsResult = isRecovered(overview) && choice.restores !== restoreCount;
   const choose = (to: Micros) => {
-    setChoice({ to, restores });
+    setChoice({ to, restores: restoreCount });
     if (isPlaying) void notifyOnError(services, () => services.session.pause());
   };
   const press = () => {
@@ -66,7 +66,7 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
           </WriteStrip>
           <p className="strong" id="restore-cost">
             {describeCost(point, category)}
-            {restores > 0 ? " in total" : ""}.
+            {restoreCount > 0 ? " in total" : ""}.
             {lacksLog ? (
               <span className="muted">
                 {" "}

@@ -5,12 +5,12 @@ import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { findLastIntactBackup } from "../../../narration/backups/backupStories.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 export function RestoreReplicaButton({ overview }: { readonly overview: BackupOverview }) {
   const services = useServices();
-  const only = useView(({ replicas }) => replicas.findLast(({ role }) => role !== "leader")?.replicaId);
-  const isPlaying = useView((state) => state.isPlaying);
+  const only = useViewState(({ replicas }) => replicas.findLast(({ role }) => role !== "leader")?.replicaId);
+  const isPlaying = useViewState((state) => state.isPlaying);
   const backup = findLastIntactBackup(overview);
   if (only === undefined || backup === undefined || overview.problem !== undefined) return null;
   const isWaiting = !isPlaying && overview.restore?.at === overview.at;

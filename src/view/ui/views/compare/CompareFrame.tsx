@@ -1,7 +1,7 @@
 /** Compare fills the page below the toolbar. In a presentation it is a dialog, so that the lecture goes on behind it. */
 import { type ReactNode, useEffect, useRef } from "react";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 
 interface CompareFrameProps {
   readonly description: string | undefined;
@@ -9,8 +9,8 @@ interface CompareFrameProps {
 }
 
 export function CompareFrame({ description, children }: CompareFrameProps): ReactNode {
-  const isPresented = useView(({ isPresenting }) => isPresenting);
-  const closeView = useView((state) => state.closeView);
+  const isPresented = useViewState(({ isPresenting }) => isPresenting);
+  const closeView = useViewState((state) => state.closeView);
   const region = useRef<HTMLElement>(null);
   useEffect(() => region.current?.focus({ preventScroll: true }), []);
   if (isPresented)

@@ -23,7 +23,7 @@ import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useHiddenRun } from "../../shared/hooks/useHiddenRun.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { AddColumn, ColumnEditor } from "./ColumnEditor.tsx";
@@ -116,8 +116,8 @@ function withDefaults(choices: CompareChoices, run: DescribedRun, branches: read
 }
 
 function useComparisonRequest(run: DescribedRun | undefined, choices: CompareChoices): ComparisonRequest | undefined {
-  const branches = useView((state) => state.branches);
-  const current = useView((state) => state.currentBranch);
+  const branches = useViewState((state) => state.branches);
+  const current = useViewState((state) => state.currentBranch);
   return useMemo(() => {
     if (run === undefined) return undefined;
     const { basis, span, branch, columns } = withDefaults(choices, run, branches);
@@ -146,7 +146,7 @@ function CollapsedChoices(props: ChoicesProps) {
 }
 
 function Columns({ run, choices, onChoose }: ChoicesProps) {
-  const branches = useView((state) => state.branches);
+  const branches = useViewState((state) => state.branches);
   const { basis, columns } = withDefaults(choices, run, branches);
   if (basis === "branches") return null;
   return (
@@ -159,7 +159,7 @@ function Columns({ run, choices, onChoose }: ChoicesProps) {
 }
 
 function Choices({ run, choices, onChoose }: ChoicesProps) {
-  const branches = useView((state) => state.branches);
+  const branches = useViewState((state) => state.branches);
   const { basis, span, branch, columns } = withDefaults(choices, run, branches);
   // Columns that were chosen for another number of voters do not carry over.
   const validChoices =
@@ -268,12 +268,12 @@ const NO_CHOICES: CompareChoices = {};
 function Comparison(): ReactNode {
   const { store } = useServices();
   const run = useOpenRun();
-  const selected = useView((state) => state.compareChoices) ?? NO_CHOICES;
+  const selected = useViewState((state) => state.compareChoices) ?? NO_CHOICES;
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const request = useComparisonRequest(run, selected);
   const { state, cancel, retry } = useRunComparison(request);
   const results = state.kind === "done" || state.kind === "computing" ? state.results : undefined;
-  const [isForClass, setForClass] = useState(useView(({ isPresenting }) => isPresenting));
+  const [isForClass, setForClass] = useState(useViewState(({ isPresenting }) => isPresenting));
   const setUp = run === undefined || request === undefined ? "" : describeSetup(run, selected, request);
   const choose = (next: CompareChoices) => {
     retry();
@@ -300,6 +300,6 @@ function Comparison(): ReactNode {
 export default function CompareView(): ReactNode {
   useHiddenRun(useServices());
   // Compare replays the real run, so it waits until any what-if preview has closed.
-  const runId = useView((state) => (state.preview === undefined ? state.runId : undefined));
+  const runId = useViewState((state) => (state.preview === undefined ? state.runId : undefined));
   return runId === undefined ? null : <Comparison key={runId} />;
 }

@@ -3,13 +3,13 @@ import type { ReactNode } from "react";
 import type { ComparisonRequest } from "../../../../model/protocol/comparison.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { includesFault } from "./ownFaults.ts";
 
 export function DrillOffer({ request }: { readonly request: ComparisonRequest }): ReactNode {
   const { name, isAllowed, perform } = useAction("view-drill");
   // A presentation cannot show the drill.
-  const isPresenting = useView(({ isPresenting }) => isPresenting);
+  const isPresenting = useViewState(({ isPresenting }) => isPresenting);
   if (includesFault(request) || !isAllowed || isPresenting) return null;
   return (
     <div className="row gap-3 wrap pad-y-3">

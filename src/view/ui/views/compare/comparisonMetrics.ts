@@ -181,7 +181,7 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     visibility: "inFiles",
   }),
   defineMetric("Time without a write quorum", "unavailable_seconds", formatMetricSeconds, (run) =>
-    toSeconds(run.unavailable),
+    toSeconds(run.unavailableTime),
   ),
   defineMetric("Leader changes", "leader_changes", formatLeaderChanges, (run) => run.leaderChanges),
   defineMetric("Writes requested", "writes_requested", formatCount, ({ clients }) => clients.writes.requests, {

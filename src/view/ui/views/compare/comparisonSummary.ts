@@ -111,14 +111,14 @@ export function describeStartingState(frame: Frame): readonly string[] {
   ];
 }
 
-function toComparedCase({ title, run: { settings, voters, inputs, measures } }: NamedRun): ComparedCase {
+function toComparedCase({ title, run: { settings, voterCount, inputs, measures } }: NamedRun): ComparedCase {
   const { acknowledged, answers, lost, lostAfterTimeout, discarded, missing, recall, clients } = measures;
   const { recovered, stalledWrites, stalledReads } = measures;
   const { writes, reads, searches } = clients;
   return {
     // The name of a branch can contain punctuation, which would blur a list of names.
     name: /[,;()]/.test(title) ? `“${title}”` : title,
-    ...{ acknowledged, answers, recovered, lostAfterTimeout, discarded, missing },
+    ...{ acknowledged, answerCount: answers, recovered, lostAfterTimeout, discarded, missing },
     lost: lost - recovered,
     stalled: stalledWrites + stalledReads,
     failedWrites: computeShare(countUnsuccessful(writes) + stalledWrites, writes.requests),
@@ -134,7 +134,7 @@ function toComparedCase({ title, run: { settings, voters, inputs, measures } }: 
     writeP99: measures.clientWriteP99,
     readP50: measures.clientReadP50,
     readP99: measures.clientReadP99,
-    risk: dataLossRisk(settings, { ...inputs.config.cluster, replicaCount: voters }),
+    risk: dataLossRisk(settings, { ...inputs.config.cluster, replicaCount: voterCount }),
   };
 }
 

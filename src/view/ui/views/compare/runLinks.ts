@@ -10,7 +10,7 @@ import type { RunInputs } from "../../../../model/protocol/session.ts";
 export function buildRunLink(page: string, inputs: RunInputs, span: ComparedSpan): string | undefined {
   const content = contentToShare({
     inputs,
-    moment: { at: span.from, events: undefined, hash: undefined },
+    moment: { at: span.from, eventCount: undefined, hash: undefined },
     speed: 1,
     isPlaying: false,
     lesson: undefined,

@@ -12,7 +12,7 @@ import type { Conflicts, ItemConflict } from "../../../../model/protocol/leaderl
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { writeTwice } from "../../../controllers/leaderless/conflictDemo.ts";
 import { setConflictRule, upgradeEmbeddingModel } from "../../../controllers/leaderless/conflictRules.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import {
   CONFLICT_RULE_ORDER,
   describeConflictKind,
@@ -29,7 +29,7 @@ import { CloseViewButton } from "../../shared/controls/CloseViewButton.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
 import { useDigitKeys } from "../../shared/controls/useDigitKeys.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { CompactCluster } from "../parts/compactCluster/CompactCluster.tsx";
 import { type ConflictContext, RuleColumn } from "./RuleColumn.tsx";
 import { getPayloadText, stripSharedSentences } from "./resultRows.ts";
@@ -69,8 +69,8 @@ function ConflictingVersions({ context: { conflict, sides, hues, prices } }: { r
                 {prices === undefined ? stripSharedSentences(payload, payloads) : payload.name}
               </p>
               <p className="small muted">
-                at {formatClock(version.stamp?.at ?? 0)} by {shownName(writer)}’s clock, on{" "}
-                {formatList((entry?.heldBy ?? []).map(shownName))}
+                at {formatClock(version.stamp?.at ?? 0)} by {displayName(writer)}’s clock, on{" "}
+                {formatList((entry?.heldBy ?? []).map(displayName))}
               </p>
             </div>
           </li>
@@ -123,10 +123,10 @@ function ChooseRulePrompt({
 
 function Columns({ context, config }: { readonly context: ConflictContext; readonly config: RunConfig }) {
   const services = useServices();
-  const clients = useView((state) => state.clients);
-  const second = useView((state) => state.embedding?.secondModelClients);
-  const canReembed = useView((state) => selectSupports(state, "reembedding"));
-  const hasBeginning = useView(
+  const clients = useViewState((state) => state.clients);
+  const second = useViewState((state) => state.embedding?.secondModelClients);
+  const canReembed = useViewState((state) => selectSupports(state, "reembedding"));
+  const hasBeginning = useViewState(
     ({ conflict, disconnectedLinks }) => conflict?.since !== undefined && disconnectedLinks.length === 0,
   );
   const { conflict, sides } = context;
@@ -169,7 +169,7 @@ function Columns({ context, config }: { readonly context: ConflictContext; reado
 function EmptyState({ conflicts }: { readonly conflicts: Conflicts | undefined }) {
   const services = useServices();
   // The demonstration's product may belong to another shard.
-  const canShow = useView(
+  const canShow = useViewState(
     ({ config, disconnectedLinks, sharded }) =>
       config?.workload.dataset === "products" && disconnectedLinks.length === 0 && sharded === undefined,
   );
@@ -199,13 +199,13 @@ export default function ConflictRulesView() {
   const viewRef = useFocusOnMount();
   const [item, setItem] = useState<string>();
   // During a partition, the followed item takes over as soon as it has a conflict.
-  const followedId = useView(({ followedItem, disconnectedLinks }) =>
+  const followedId = useViewState(({ followedItem, disconnectedLinks }) =>
     disconnectedLinks.length > 0 && followedItem?.conflict.length === 0 ? undefined : followedItem?.id,
   );
   const conflicts = useConflicts(item ?? followedId);
-  const config = useView((state) => state.config);
-  const isDisconnected = useView(({ disconnectedLinks }) => disconnectedLinks.length > 0);
-  const endedAt = useView((state) => state.conflict?.at);
+  const config = useViewState((state) => state.config);
+  const isDisconnected = useViewState(({ disconnectedLinks }) => disconnectedLinks.length > 0);
+  const endedAt = useViewState((state) => state.conflict?.at);
   const { store } = services;
   useEffect(() => store.getState().conflictSeen(endedAt), [store, endedAt]);
   const queryLabel = conflicts?.queryLabel;

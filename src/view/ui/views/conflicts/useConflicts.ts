@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { Conflicts } from "../../../../model/protocol/leaderless/conflict.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
 
 const POLL_INTERVAL_MS = 500;
@@ -20,15 +20,17 @@ interface AnsweredConflicts extends Conflicts {
 export function useConflicts(chosenId: string | undefined): AnsweredConflicts | undefined {
   const services = useServices();
   const [conflicts, setConflicts] = useState<AnsweredConflicts>();
-  const query = useView((state) => state.query.vector);
-  const queryLabel = useView(({ query }) => (query.vector === undefined ? undefined : query.label));
-  const at = useView(({ conflict, disconnectedLinks }) => (disconnectedLinks.length > 0 ? undefined : conflict?.at));
-  const narratedId = useView(({ conflict, disconnectedLinks }) =>
+  const query = useViewState((state) => state.query.vector);
+  const queryLabel = useViewState(({ query }) => (query.vector === undefined ? undefined : query.label));
+  const at = useViewState(({ conflict, disconnectedLinks }) =>
+    disconnectedLinks.length > 0 ? undefined : conflict?.at,
+  );
+  const narratedId = useViewState(({ conflict, disconnectedLinks }) =>
     disconnectedLinks.length > 0 ? undefined : conflict?.id,
   );
-  const isPartitioned = useView(({ disconnectedLinks }) => disconnectedLinks.length > 0);
+  const isPartitioned = useViewState(({ disconnectedLinks }) => disconnectedLinks.length > 0);
   const [rewindCount, setRewindCount] = useState(0);
-  const positionKey = useView(({ runId, extent }) => `${runId} ${extent.branch} ${rewindCount}`);
+  const positionKey = useViewState(({ runId, extent }) => `${runId} ${extent.branch} ${rewindCount}`);
   // biome-ignore lint/correctness/useExhaustiveDependencies(positionKey): another branch or an earlier time may have other texts.
   useEffect(() => {
     let answeredAt = Number.POSITIVE_INFINITY;

@@ -5,14 +5,14 @@ import { showDrill } from "../../../controllers/drillNavigation.ts";
 import { selectDrillResult } from "../../../store/drillResult.ts";
 import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import "./drillRun.css";
 
 export default function DrillRunCard(): ReactNode {
   const services = useServices();
-  const scenario = useView((state) => state.scenario);
-  const result = useView(selectDrillResult);
+  const scenario = useViewState((state) => state.scenario);
+  const result = useViewState(selectDrillResult);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const heading = useRef<HTMLHeadingElement>(null);
   // The pressed cell is gone. On a heading, unlike on a button, Space still pauses the run.

@@ -6,7 +6,7 @@ import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import { readOpenSetup } from "../../../controllers/config/openCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { ClusterFormDialog } from "../../shared/clusterForm/ClusterFormDialog.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useHiddenRun } from "../../shared/hooks/useHiddenRun.ts";
 import { withCluster } from "./clusterList.ts";
 import { DrillResults } from "./DrillResults.tsx";
@@ -42,7 +42,7 @@ export default function DrillView(): ReactNode {
   const services = useServices();
   const drill = getDrillSession(services);
   const { table, searches, answeredStageSetup } = useStore(drill.store);
-  const link = useView((state) => state.drillLink);
+  const link = useViewState((state) => state.drillLink);
   const stageSetup = useStageSetup(services);
   useHiddenRun(services);
   useEffect(() => {

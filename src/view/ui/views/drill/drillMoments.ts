@@ -1,7 +1,7 @@
 /** Lists the moments of a drill's run at which the large button stops. */
 import { addTime, type Micros, millis, minTime } from "../../../../base/units.ts";
 import { parseDuration } from "../../../../data/formats/duration.ts";
-import type { ActionFile } from "../../../../data/scenarios/actions/actionSchema.ts";
+import type { EncodedAction } from "../../../../data/scenarios/actions/actionSchema.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import type { PhaseKind, TimeSpan } from "../../../../model/protocol/requests/causes.ts";
 import type { DrillMoment } from "../../../store/drillResult.ts";
@@ -32,7 +32,7 @@ const PHASE_ENDINGS: Readonly<Partial<Record<PhaseKind, string>>> = {
   findingLeader: "the leader is found",
 };
 
-const ACTION_PHRASES: Readonly<Partial<Record<ActionFile["do"], (member: string) => string>>> = {
+const ACTION_PHRASES: Readonly<Partial<Record<EncodedAction["do"], (member: string) => string>>> = {
   crash: (member) => `${member} goes down`,
   restart: (member) => `${member} restarts`,
   pause: (member) => `${member} freezes`,
@@ -47,7 +47,7 @@ const ACTION_PHRASES: Readonly<Partial<Record<ActionFile["do"], (member: string)
 };
 
 /** The drill gives several actions at once only to take a zone down, or to repair everything. */
-function describeActions([action, ...otherActions]: readonly ActionFile[]): string {
+function describeActions([action, ...otherActions]: readonly EncodedAction[]): string {
   if (action === undefined || otherActions.length > 0)
     return action?.do === "crash" ? "the zone goes down" : "the repair";
   const member = ("replica" in action && action.replica) || ("machine" in action && action.machine) || "the zone";

@@ -5,9 +5,9 @@ import { useShallow } from "zustand/react/shallow";
 import type { ItemHistory } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import { type HistoryBar, type HistoryLayout, listLanes } from "../../../layout/guarantees/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/guarantees/historyDots.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { getHighlightedMember } from "../../teaching/lessons/LessonMarkers.tsx";
 import { DotHandle } from "./DotHandle.tsx";
 import { HistoryScroller } from "./HistoryScroller.tsx";
@@ -111,8 +111,8 @@ function ValueStrip({ history, layout, steps }: HistoryChartProps) {
 
 export function HistoryChart(props: HistoryChartProps) {
   const { history, layout, steps } = props;
-  const clientIds = useView(useShallow(({ clients }) => clients.map(({ clientId }) => clientId)));
-  const highlighted = useView((state) => {
+  const clientIds = useViewState(useShallow(({ clients }) => clients.map(({ clientId }) => clientId)));
+  const highlighted = useViewState((state) => {
     const scenario = selectLessonProgress(state);
     return scenario && getHighlightedMember(scenario);
   });
@@ -137,7 +137,7 @@ export function HistoryChart(props: HistoryChartProps) {
                 data-highlighted={client === highlighted ? "" : undefined}
                 data-repeated={lane > 0 ? "" : undefined}
               >
-                {shownName(client)}
+                {displayName(client)}
               </p>
             </div>
             <div className="history-lane relative">

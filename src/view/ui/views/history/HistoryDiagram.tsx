@@ -4,7 +4,7 @@ import { useCallback } from "react";
 import { canTakeEffect } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
 import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
@@ -33,8 +33,8 @@ function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?:
     useCallback((session: ClusterSession) => session.query("itemCopies", id), [id]),
   );
   // The lesson has already shown the instructions, and its panel leaves little space for the controls.
-  const isSandbox = useView(isExploringLesson);
-  const areDotsHidden = useView(hidesDots);
+  const isSandbox = useViewState(isExploringLesson);
+  const areDotsHidden = useViewState(hidesDots);
   const Chart = areDotsHidden ? PlainHistory : HistoryExercise;
   const operations = history?.operations ?? [];
   const hasDots = !areDotsHidden && operations.some(canTakeEffect);
@@ -72,8 +72,8 @@ function FreeHistory() {
 
 export default function HistoryDiagram() {
   const unavailable = useUnsupportedReason("history");
-  const dataset = useView(({ config }) => JSON.stringify(config?.workload.dataset));
-  const sceneItem = useView((state) => {
+  const dataset = useViewState(({ config }) => JSON.stringify(config?.workload.dataset));
+  const sceneItem = useViewState((state) => {
     const scenario = selectLessonProgress(state);
     const scene = scenario && getCurrentScene(scenario);
     return scene?.picture === "history" ? scene.item : undefined;

@@ -12,7 +12,7 @@ import {
 import { getSceneQuestion, isLessonOpen, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { HistoryChart } from "./HistoryChart.tsx";
 import { describeConflict, describeSequence } from "./historyText.ts";
 
@@ -34,9 +34,9 @@ export function HistoryExercise({ history }: { readonly history: ItemHistory }) 
   const { operations, solution, initial } = history;
   const layout = useMemo(() => layOutHistory(operations), [operations]);
   const [attempt, setAttempt] = useState<Attempt & { readonly question: string | undefined }>();
-  const question = useView(selectVerdictQuestion);
-  const isInLesson = useView(isLessonOpen);
-  const isGuaranteed = useView(({ verdicts }) =>
+  const question = useViewState(selectVerdictQuestion);
+  const isInLesson = useViewState(isLessonOpen);
+  const isGuaranteed = useViewState(({ verdicts }) =>
     verdicts.some(({ name, brokenPromise }) => name === "Linearizability" && brokenPromise),
   );
   const solve = (from: readonly HistoryDot[]): Attempt => ({

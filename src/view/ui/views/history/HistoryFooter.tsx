@@ -3,11 +3,11 @@ import type { ReactNode } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { findLossTimes } from "../../../narration/writes/lossTimes.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 export function HistoryFooter({ id }: { readonly id: string }): ReactNode {
   const { store } = useServices();
-  const lostAt = useView((state) => findLossTimes(state).get(id));
+  const lostAt = useViewState((state) => findLossTimes(state).get(id));
   // The product may so far only have stood in for one with a history.
   const openWrite = (): void => store.getState().writeToItem(id);
   return (

@@ -12,7 +12,7 @@ import {
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import { getSlowDuration } from "../../../layout/guarantees/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/guarantees/historyDots.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatProductValue } from "../../../narration/search/productNotes.ts";
 import { formatList } from "../../../store/format.ts";
 
@@ -39,7 +39,7 @@ export function labelDetails(operation: ItemOperation): string {
   const { answeredBy = [], retry } = operation;
   if (retry !== undefined) return `, id ${retry.firstRequest}`;
   const duration = getSlowDuration(operation);
-  const sources = answeredBy.length === 0 ? "" : ` from ${answeredBy.map(shownName).join(", ")}`;
+  const sources = answeredBy.length === 0 ? "" : ` from ${answeredBy.map(displayName).join(", ")}`;
   return duration === undefined ? sources : `${sources} in ${formatDuration(duration)}`;
 }
 
@@ -66,12 +66,12 @@ export function describeOperation(history: ItemHistory, operation: ItemOperation
   const { client, startedAt, endedAt, retry } = operation;
   const retryText = retry === undefined ? "" : `; at ${formatClock(retry.at)} it ${labelRetry(retry)}`;
   const end = endedAt === undefined ? "onwards" : `to ${formatClock(endedAt)}`;
-  return `${shownName(client)} ${labelOperation(history, operation)}${labelDetails(operation)}, from ${formatClock(startedAt)} ${end}${retryText}`;
+  return `${displayName(client)} ${labelOperation(history, operation)}${labelDetails(operation)}, from ${formatClock(startedAt)} ${end}${retryText}`;
 }
 
 function nameOperation(history: ItemHistory, { client, kind, value = 0 }: ItemOperation): string {
   const isDelete = kind === "write" && history.values[value] === undefined;
-  return `${shownName(client)}’s ${isDelete ? "delete" : `${kind} of ${formatValue(history, value)}`}`;
+  return `${displayName(client)}’s ${isDelete ? "delete" : `${kind} of ${formatValue(history, value)}`}`;
 }
 
 /** Tells a screen reader where a dot is in the sequence. */
@@ -97,7 +97,7 @@ export function describeSequence(history: ItemHistory, steps: readonly SequenceS
   const hasReadSince = history.operations.some(
     (operation) => operation.client === client && operation.kind === "read" && operation.id > id,
   );
-  return `${hasReadSince ? "Earlier, " : ""}${shownName(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, unexplainedStep.registerValue)}.`;
+  return `${hasReadSince ? "Earlier, " : ""}${displayName(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, unexplainedStep.registerValue)}.`;
 }
 
 export function describeConflict(history: ItemHistory, conflict: readonly number[], isGuaranteed: boolean): string {

@@ -7,7 +7,7 @@ import { findLossTimes } from "../../../narration/writes/lossTimes.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
 
 /** The answer holds every item, so it is not asked for often. */
@@ -38,11 +38,11 @@ interface HistoryItem {
 /** Without a choice, stores a product that has lost a write or, failing that, has been written. Until there is one, the first product stands in. */
 export function useHistoryItem(): HistoryItem {
   const services = useServices();
-  const chosenId = useView(selectChosenItem);
+  const chosenId = useViewState(selectChosenItem);
   const [items, setItems] = useState<readonly Item[]>();
   const [problem, setProblem] = useState<string>();
   const isSettled = chosenId !== undefined;
-  const isFollowing = useView((state) => state.layout.isFollowing);
+  const isFollowing = useViewState((state) => state.layout.isFollowing);
   useEffect(() => {
     // The Write panel would otherwise replace a lesson's product with its own default.
     const state = services.store.getState();

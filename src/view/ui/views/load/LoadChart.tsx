@@ -96,7 +96,7 @@ export function LoadChart({ samples }: { readonly samples: readonly LoadSample[]
             </text>
           )}
           {remedies.map((remedy, lane) => (
-            <RemedyLane key={remedy} spans={spans.filter((span) => span.remedy === remedy)} lane={lane} x={x} />
+            <RemedyLane key={remedy} spans={spans.filter((span) => span.remedy === remedy)} lane={lane} toPercent={x} />
           ))}
           <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
             <polygon points={[...trace("answered"), ...baseline].join(" ")} />

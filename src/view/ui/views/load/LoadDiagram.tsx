@@ -5,7 +5,7 @@ import { describeClientLimit } from "../../../narration/overload/overloadStories
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import { isExploringLesson } from "../../../store/lessons/lessonProgress.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
 import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
@@ -20,8 +20,8 @@ const fetchLoad = (session: ClusterSession) => session.query("load");
 
 function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
   const { answer, problem } = useRunQuery(fetchLoad);
-  const isExploring = useView(isExploringLesson);
-  const limit = useView(({ config }) => answer && config && describeClientLimit(answer, config.workload));
+  const isExploring = useViewState(isExploringLesson);
+  const limit = useViewState(({ config }) => answer && config && describeClientLimit(answer, config.workload));
   return (
     <>
       <DiagramFrame
@@ -52,7 +52,7 @@ function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
 
 export default function LoadDiagram() {
   const unsupportedReason = useUnsupportedReason("overload");
-  const hasStory = useView(hasDiagramStory) && !isEmbedded();
+  const hasStory = useViewState(hasDiagramStory) && !isEmbedded();
   if (unsupportedReason === undefined) return <MeasuredLoad hasStory={hasStory} />;
   return (
     <>

@@ -6,7 +6,7 @@ import { startRushHour } from "../../../controllers/overload/rushHour.ts";
 import { narrateOverload, type OverloadNarration } from "../../../narration/overload/overloadStories.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { FaultButton, isStopped, useVoters } from "../../teaching/remedies/FaultButton.tsx";
 import { RemedyButtons } from "../../teaching/remedies/RemedyButtons.tsx";
 import { OVERLOAD_REMEDIES } from "../../teaching/remedies/remedies.ts";
@@ -33,7 +33,7 @@ function StartButton() {
 
 export function UnsupportedStory() {
   return (
-    <DiagramStory sentence="This cluster has no load diagram." reason="The example run has a cluster with one.">
+    <DiagramStory headline="This cluster has no load diagram." reason="The example run has a cluster with one.">
       <StartButton />
     </DiagramStory>
   );
@@ -55,8 +55,10 @@ export function OverloadSandboxStory({ load }: { readonly load: LoadHistory }) {
 export function OverloadStory({ load }: { readonly load: LoadHistory | undefined }) {
   const services = useServices();
   const voters = useVoters();
-  const hasRemedy = useView(({ config }) => config !== undefined && OVERLOAD_REMEDIES.some(({ isOn }) => isOn(config)));
-  if (load === undefined) return <DiagramStory sentence="Queues and load" reason="" />;
+  const hasRemedy = useViewState(
+    ({ config }) => config !== undefined && OVERLOAD_REMEDIES.some(({ isOn }) => isOn(config)),
+  );
+  if (load === undefined) return <DiagramStory headline="Queues and load" reason="" />;
   const { phase, ...story } = narrateWithReplicas(load, voters);
   if (phase === "idle" || phase === "unlimited")
     return (

@@ -10,24 +10,24 @@ interface RemedyLaneProps {
   /** Counts upwards from 0. */
   readonly lane: number;
   /** Converts seconds to a percentage of the plot. */
-  readonly x: (second: number) => number;
+  readonly toPercent: (second: number) => number;
 }
 
-export function RemedyLane({ spans, lane, x }: RemedyLaneProps) {
+export function RemedyLane({ spans, lane, toPercent }: RemedyLaneProps) {
   const [first] = spans;
   if (first === undefined) return null;
   const top = `${-(lane + 1) * LANE_HEIGHT_EM}em`;
-  const fitsBefore = x(first.from) > CHARACTER_WIDTH_PERCENT * first.remedy.length;
+  const fitsBefore = toPercent(first.from) > CHARACTER_WIDTH_PERCENT * first.remedy.length;
   return (
     <g className="overload-remedy">
       {spans.map(({ from, to }) => (
         <g key={from}>
-          <rect x={`${x(from)}%`} y={top} width={`${x(to) - x(from)}%`} height="1em" />
-          <line x1={`${x(from)}%`} x2={`${x(from)}%`} y1={top} y2="100%" />
+          <rect x={`${toPercent(from)}%`} y={top} width={`${toPercent(to) - toPercent(from)}%`} height="1em" />
+          <line x1={`${toPercent(from)}%`} x2={`${toPercent(from)}%`} y1={top} y2="100%" />
         </g>
       ))}
       <text
-        x={`${x(first.from)}%`}
+        x={`${toPercent(first.from)}%`}
         y={top}
         dx={fitsBefore ? "-0.3em" : "0.3em"}
         dy="0.8em"

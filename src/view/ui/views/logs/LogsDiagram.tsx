@@ -3,11 +3,11 @@
 import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import { selectSceneDiagram } from "../../../store/lessons/lessonProgress.ts";
 import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { useHighlightedMember } from "../../teaching/lessons/LessonMarkers.tsx";
 import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
@@ -24,7 +24,7 @@ function useLogTable(): LogTable | undefined {
   const { frames } = useServices();
   const columns = FREE_PLAY_COLUMNS[useMediaQuery(PHONE_VIEWPORT) ? "phone" : "wide"];
   // A lesson's text refers to whole ranges of entries.
-  const minColumns = useView((state) => (selectSceneDiagram(state) === undefined ? columns : 0));
+  const minColumns = useViewState((state) => (selectSceneDiagram(state) === undefined ? columns : 0));
   const [table, setTable] = useState<LogTable>();
   useEffect(() => {
     let shownTable: LogTable | undefined;
@@ -70,7 +70,7 @@ function Row({ row }: { readonly row: LogRow }) {
     >
       <p className="logs-replica">
         <span>
-          <b className="bold">{shownName(row.replicaId)}</b> <span className="logs-role">{row.role}</span>
+          <b className="bold">{displayName(row.replicaId)}</b> <span className="logs-role">{row.role}</span>
         </span>
         <span className="muted">term {row.term}</span>
         {row.note === undefined ? null : (
@@ -148,8 +148,8 @@ function Logs({ table }: { readonly table: LogTable | undefined }): ReactNode {
 
 export default function LogsDiagram(): ReactNode {
   const table = useLogTable();
-  const unavailable = useView((state) => whyViewUnavailable(state, "logs"));
-  const title = useView(({ sharded, shard }) =>
+  const unavailable = useViewState((state) => whyViewUnavailable(state, "logs"));
+  const title = useViewState(({ sharded, shard }) =>
     sharded && shard !== undefined ? `Logs of shard ${shardName(shard)}` : "Logs",
   );
   return (

@@ -5,7 +5,7 @@ import { getInSyncStatus } from "../../../../model/protocol/controller/inSyncSta
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaFrame, TermRange } from "../../../../model/protocol/replication/replicaFrame.ts";
 import type { Role } from "../../../../model/protocol/replication/step.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { findNextIndex } from "../../../store/replication/nextIndex.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";
 
@@ -162,7 +162,7 @@ function describeEntry(cell: LogTableCell): string | undefined {
 /** A row in words, for screen readers. */
 export function describeLogRow({ replicaId, role, term, note, nextIndex, cells }: LogRow): string {
   return [
-    `${shownName(replicaId)}: ${role}, term ${term}${note === undefined ? "" : `, ${note}`}.`,
+    `${displayName(replicaId)}: ${role}, term ${term}${note === undefined ? "" : `, ${note}`}.`,
     ...describeRanges(cells, describeEntry),
     ...describeRanges(cells, ({ deletedTerm }) =>
       deletedTerm === undefined ? undefined : `term ${deletedTerm}, deleted`,

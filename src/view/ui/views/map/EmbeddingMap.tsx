@@ -15,7 +15,7 @@ import { useStore } from "zustand";
 import { selectLessonProgress, selectScenePair } from "../../../store/lessons/lessonProgress.ts";
 import { ClockedSection } from "../../shared/controls/ClockedSection.tsx";
 import { CloseViewButton } from "../../shared/controls/CloseViewButton.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
 import { CompactCluster } from "../parts/compactCluster/CompactCluster.tsx";
 import type { InteractiveMap } from "./interactiveMap.ts";
@@ -88,8 +88,8 @@ function PairButton({ isPressed }: { readonly isPressed: boolean }): ReactNode {
 
 function MapScreen({ scene }: { readonly scene: MapScene }): ReactNode {
   const showsList = useStore(scene.store, (state) => state.showsList);
-  const isLesson = useView((state) => selectLessonProgress(state) !== undefined);
-  const wantedPair = useView((state) => (isLesson ? selectScenePair(state) : state.mapPair));
+  const isLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
+  const wantedPair = useViewState((state) => (isLesson ? selectScenePair(state) : state.mapPair));
   const ids = useReplicaIds();
   const pair = wantedPair?.every((id) => ids.includes(id)) ? wantedPair : undefined;
   return (

@@ -4,14 +4,14 @@ import type { ReplicaId } from "../../../../base/ids.ts";
 import { hasIndexOrRefresh } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { describeIndexState, selectWithheld } from "../../../store/search/indexState.ts";
 import { createIndexFigure } from "../../drawing/figures/indexFigure.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import "./indexIndicator.css";
 
 /** Renders nothing in a run without an index or a refresh interval. It follows the frames without a React render. */
 export function IndexIndicator({ replicaId }: { readonly replicaId: ReplicaId }): ReactNode {
   const { frames } = useServices();
-  const isShown = useView(({ config }) => config !== undefined && hasIndexOrRefresh(config.cluster));
-  const withheld = useView(selectWithheld);
+  const isShown = useViewState(({ config }) => config !== undefined && hasIndexOrRefresh(config.cluster));
+  const withheld = useViewState(selectWithheld);
   const container = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (!isShown || container.current === null) return undefined;

@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import { formatCount, formatPercent } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { ItemStateIcon } from "./ItemStateIcon.tsx";
 import { ITEM_STATE_LABELS, STATES_WITH_ICONS } from "./itemStateIcons.ts";
 import type { MapModel } from "./mapModel.ts";
@@ -31,7 +31,7 @@ function describeAccuracy(
 const PERSISTENT_STATES: readonly ReplicaItemState[] = ["unsearchable", "missing", "outdated", "ghost", "lost"];
 
 function Legend({ scene }: { readonly scene: MapScene }) {
-  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
+  const showsProtocolMarks = useViewState((state) => state.showsProtocolMarks);
   const replicas = scene.model.holdings?.replicas ?? [];
   const usedStates = STATES_WITH_ICONS.filter(
     (itemState) =>
@@ -81,7 +81,7 @@ export function ArrangementProgress({ scene }: { readonly scene: MapScene }) {
 export function MapFooter({ scene }: { readonly scene: MapScene }) {
   useStore(scene.store, (state) => state.version);
   const arrangement = useStore(scene.store, (state) => state.arrangement);
-  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
+  const showsProtocolMarks = useViewState((state) => state.showsProtocolMarks);
   const { model } = scene;
   return (
     <div className="map-foot muted" data-over="">

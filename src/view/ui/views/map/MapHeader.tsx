@@ -6,7 +6,7 @@ import { useStore } from "zustand";
 import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../controllers/search/searchQueries.ts";
 import { EMPTY_QUERY } from "../../../store/search/searchState.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { SpacesNote } from "./MapFooter.tsx";
 import { MapSearchField } from "./MapSearchField.tsx";
 import type { MapScene } from "./mapScene.ts";
@@ -14,7 +14,7 @@ import { activeDroppedMarker, MAP_HINT_ID } from "./queryOverlay.ts";
 
 /** The search field above the map. Its text is searched after a pause in typing, or immediately with Enter. */
 function QueryField() {
-  const dataset = useView(selectDataset);
+  const dataset = useViewState(selectDataset);
   const field = dataset === "colours" ? "Colour to place on the map" : "Text to place on the map";
   const example = getExampleQueries(dataset)[1];
   // Without the prefix, the placeholder would look like the current query.
@@ -74,13 +74,13 @@ export function MapHint({ scene, text, hasCross }: MapHintProps) {
 
 /** The explanation above the map of a cluster, with the search field. */
 export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
-  const query = useView((state) => state.query);
+  const query = useViewState((state) => state.query);
   const droppedMarker = useStore(scene.store, (state) => state.droppedMarker);
-  const isOwn = useView(isSearchedByItem);
+  const isOwn = useViewState(isSearchedByItem);
   useStore(scene.store, (state) => state.version);
   const { model } = scene;
   const { itemId, problem } = query;
-  const itemPosition = itemId === undefined ? undefined : model.positions.get(itemId);
+  const itemPosition = itemId === undefined ? undefined : model.indexById.get(itemId);
   const isPlace = activeDroppedMarker({ query, droppedMarker }) !== undefined;
   const idleHint = isOwn ? "Select a point to see its neighbours." : "Your query is placed on the map too.";
   const item = itemPosition === undefined ? "this item" : model.nameAt(itemPosition);
@@ -98,7 +98,7 @@ export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
 
 /** Shows a lesson's search query. Its space is reserved from the start so that the map does not shift. */
 export function LessonMapHeader({ scene }: { readonly scene: MapScene }) {
-  const text = useView((state) => state.query.text);
+  const text = useViewState((state) => state.query.text);
   return (
     <div className="map-narration" data-told="" data-over="">
       <p className="map-hint large strong" id={MAP_HINT_ID}>

@@ -3,12 +3,12 @@
 import { useStore } from "zustand";
 import { REPLICA_ITEM_STATES } from "../../../../model/protocol/replication/replicaContents.ts";
 import { STATES_BY_SEVERITY } from "../../../layout/search/mapLayout.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Swatch } from "../../drawing/productImages/Swatch.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useItemHighlight } from "../../shared/controls/useItemHighlight.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { ItemStateIcon } from "./ItemStateIcon.tsx";
 import { ITEM_STATE_LABELS } from "./itemStateIcons.ts";
 import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
@@ -34,7 +34,7 @@ function describeLocation(model: MapModel, filter: MapReplicaFilter, position: n
   const holders = (model.holdings?.replicas ?? []).filter(
     ({ alive, itemStates }) => alive && itemStates[position] === status,
   );
-  return ` on ${holders.map(({ replicaId }) => shownName(replicaId)).join(", ")}`;
+  return ` on ${holders.map(({ replicaId }) => displayName(replicaId)).join(", ")}`;
 }
 
 interface RowProps {
@@ -70,8 +70,8 @@ function ItemRow({ model, filter, position, onAsk }: RowProps) {
 }
 
 function describeNoDifferences(large: MapReplicaFilter, isDown: boolean): string {
-  if (isDown) return large === "all" ? "No replica is running." : `${shownName(large)} is not running.`;
-  return `No differences on ${large === "all" ? "any running replica" : shownName(large)}.`;
+  if (isDown) return large === "all" ? "No replica is running." : `${displayName(large)} is not running.`;
+  return `No differences on ${large === "all" ? "any running replica" : displayName(large)}.`;
 }
 
 const choices = [
@@ -92,7 +92,7 @@ export function MapList({ scene, onAsk }: MapListProps) {
   const { model } = scene;
   const positions = listMode === "inSight" ? inSight : differencesOf(model, large);
   const omittedCount = positions.length - MAX_LISTED_ITEMS;
-  const replicas = useView((state) => state.replicas);
+  const replicas = useViewState((state) => state.replicas);
   const running = replicas.filter(({ alive }) => alive);
   const isDown = large === "all" ? running.length === 0 : running.every(({ replicaId }) => replicaId !== large);
   return (

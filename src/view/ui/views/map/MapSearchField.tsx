@@ -1,7 +1,7 @@
 /** The search field of the maps and of the side-by-side view. It gives way to the search panel's field. */
 import type { ComponentProps, ReactNode } from "react";
 import { hasPanelField, isSearchOpen } from "../../../store/search/searchPanel.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { SearchField } from "../parts/search/SearchField.tsx";
 
 interface MapSearchFieldProps extends ComponentProps<typeof SearchField> {
@@ -10,7 +10,7 @@ interface MapSearchFieldProps extends ComponentProps<typeof SearchField> {
 
 export function MapSearchField({ className, ...field }: MapSearchFieldProps): ReactNode {
   const { store } = useServices();
-  if (useView(hasPanelField)) return null;
+  if (useViewState(hasPanelField)) return null;
   // A new query would turn a result's page into the results, whose field would replace this one in mid-word.
   const closeResultPage = (): void => {
     if (isSearchOpen(store.getState())) store.getState().closePanel();

@@ -4,10 +4,10 @@ import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { assertDefined } from "../../../../base/assert.ts";
 import { plural } from "../../../../base/formatText.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
 import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { InteractiveMap } from "./interactiveMap.ts";
 import type { MapRenderer } from "./mapRenderer.ts";
 import type { MapScene } from "./mapScene.ts";
@@ -36,7 +36,7 @@ export function describeMapStatus(stage: MapLoadStatus, isEmpty: boolean): strin
     case "asking":
       return "Loading items…";
     case "laying":
-      return `Laying out ${plural(stage.items, "item")}…`;
+      return `Laying out ${plural(stage.itemCount, "item")}…`;
     case "failed":
       return `The map cannot be drawn: ${stage.problem}`;
     case "shown":
@@ -59,7 +59,7 @@ export function MapSurface({ scene, renderer, map, onMap, shortcutHint }: MapSur
   const stage = useStore(scene.store, (state) => state.loadStatus);
   const zoom = useStore(scene.store, (state) => state.zoom);
   const shownReplica = useStore(scene.store, (state) => state.shownReplica);
-  const isDown = useView(({ replicas }) =>
+  const isDown = useViewState(({ replicas }) =>
     replicas.some((candidate) => candidate.replicaId === shownReplica && !candidate.alive),
   );
   useEffect(() => {
@@ -75,7 +75,7 @@ export function MapSurface({ scene, renderer, map, onMap, shortcutHint }: MapSur
       onMap(undefined);
     };
   }, [scene, renderer, onMap]);
-  const mark = useView((state) => (selectMarkedResult(state) === undefined ? undefined : state.mapMark));
+  const mark = useViewState((state) => (selectMarkedResult(state) === undefined ? undefined : state.mapMark));
   // A newly marked result may be outside a zoomed map, or outside a phone's screen.
   useEffect(() => {
     if (mark === undefined || map === undefined) return;
@@ -85,7 +85,7 @@ export function MapSurface({ scene, renderer, map, onMap, shortcutHint }: MapSur
   }, [map, mark]);
   const text =
     isDown && shownReplica !== "all"
-      ? `${shownName(shownReplica)} is down, so it has nothing in memory.`
+      ? `${displayName(shownReplica)} is down, so it has nothing in memory.`
       : describeMapStatus(stage, scene.model.size === 0);
   const onKey = (event: React.KeyboardEvent) => {
     if (map === undefined || event.ctrlKey || event.metaKey || event.altKey || !handleKey(map, event.key)) return;

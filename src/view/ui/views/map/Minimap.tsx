@@ -5,10 +5,10 @@ import { useStore } from "zustand";
 import { assertDefined } from "../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { fitExtent } from "../../../layout/search/mapLayout.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { ITEM_STATE_LABELS, STATES_WITH_ICONS } from "./itemStateIcons.ts";
 import { describeReplicaGaps } from "./itemStateText.ts";
 import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
@@ -53,12 +53,12 @@ function watchAndPaint(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasEl
 }
 
 function describeMinimap(model: MapModel, replicaId: ReplicaId, isAlive: boolean): string {
-  if (!isAlive) return `Map of ${shownName(replicaId)}: down`;
+  if (!isAlive) return `Map of ${displayName(replicaId)}: down`;
   const descriptions = STATES_WITH_ICONS.flatMap((itemState) => {
     const count = model.countOf(replicaId, itemState);
     return count === 0 ? [] : [`${formatCount(count)} ${ITEM_STATE_LABELS[itemState]}`];
   });
-  return `Map of ${shownName(replicaId)}: ${descriptions.length === 0 ? "nothing" : descriptions.join(", ")}`;
+  return `Map of ${displayName(replicaId)}: ${descriptions.length === 0 ? "nothing" : descriptions.join(", ")}`;
 }
 
 interface MinimapProps {
@@ -67,7 +67,9 @@ interface MinimapProps {
 }
 
 function useMinimapState({ scene, replicaId }: MinimapProps): { readonly alive: boolean; readonly isLarge: boolean } {
-  const alive = useView(({ replicas }) => replicas.some((replica) => replica.replicaId === replicaId && replica.alive));
+  const alive = useViewState(({ replicas }) =>
+    replicas.some((replica) => replica.replicaId === replicaId && replica.alive),
+  );
   const isLarge = useStore(scene.store, ({ shownReplica }) => shownReplica === replicaId);
   // Makes React render again for each version of the model, from which the numbers of missing items are read.
   useStore(scene.store, (state) => state.version);
@@ -104,7 +106,7 @@ export function MinimapButton({ scene, replicaId }: MinimapProps): ReactNode {
       title="Show this replica on the main map"
       onClick={() => scene.choose(replicaId)}
     >
-      <span className="sr-only">{shownName(replicaId)}’s map:</span>{" "}
+      <span className="sr-only">{displayName(replicaId)}’s map:</span>{" "}
       <span className={gapsText.includes("lost") ? "lost strong" : undefined}>{gapsText}</span>
     </button>
   );

@@ -3,7 +3,7 @@
 import { useStore } from "zustand";
 import { formatList } from "../../../store/format.ts";
 import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import type { MapRenderer } from "./mapRenderer.ts";
 import type { MapScene } from "./mapScene.ts";
 
@@ -18,13 +18,13 @@ interface NearestNamesProps {
 /** The names as a text such as "Nearest: Kids bike helmet." In a lesson only screen readers get it. */
 export function NearestNames({ scene, getOverlay, isInLesson, isUserSearch }: NearestNamesProps) {
   // The nearest items depend on these values, so React has to render again when one of them changes.
-  useView((state) => state.query);
-  useView((state) => state.comparison);
+  useViewState((state) => state.query);
+  useViewState((state) => state.comparison);
   useStore(scene.store);
   const highlights = getOverlay(scene.model)?.highlights ?? [];
   const notes = highlights.filter(({ note }) => note !== "").map(({ name, note }) => `${name} ${note}.`);
   const names = highlights.length === 0 ? "" : `Nearest: ${formatList(highlights.map(({ name }) => name))}.`;
-  const markedPosition = scene.model.positions.get(useView(selectMarkedResult) ?? "");
+  const markedPosition = scene.model.indexById.get(useViewState(selectMarkedResult) ?? "");
   const mark = markedPosition === undefined ? "" : `Marked: ${scene.model.nameAt(markedPosition)}. `;
   return (
     <p className={isInLesson ? "sr-only" : "map-nearest"}>

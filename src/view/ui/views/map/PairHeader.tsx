@@ -10,7 +10,7 @@ import { formatNames } from "../../../store/format.ts";
 import { compareResults } from "../../../store/search/searchPair.ts";
 import type { SearchQuery } from "../../../store/search/searchState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { type AppServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { MapSearchField } from "./MapSearchField.tsx";
 import type { MapModel } from "./mapModel.ts";
 import { askForPairedSearch, listExampleQueries } from "./usePairedSearch.ts";
@@ -47,7 +47,7 @@ export async function askForExample(
 }
 
 function IndexNote(): ReactNode {
-  const index = useView(({ config }) => config?.cluster.searchIndex);
+  const index = useViewState(({ config }) => config?.cluster.searchIndex);
   return index === undefined ? null : <p className="muted">{describeIndex(index)}</p>;
 }
 
@@ -78,8 +78,8 @@ interface PairHeaderProps {
 const FIELD_NAMES = { form: "Search both replicas", field: "Query for both replicas", placeholder: "Type a query" };
 
 export function PairHeader({ onExample, onReplay }: PairHeaderProps): ReactNode {
-  const isByItem = useView(isSearchedByItem);
-  const label = useView(({ query }) => query.label);
+  const isByItem = useViewState(isSearchedByItem);
+  const label = useViewState(({ query }) => query.label);
   return (
     <div className="target-header row wrap">
       <MapSearchField className="grow-wide" showsLabel names={FIELD_NAMES} />

@@ -4,11 +4,11 @@ import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { PathNode } from "../../../../model/protocol/search/indexReports.ts";
 import type { SearchRoute, Target } from "../../../layout/search/searchTarget.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { formatSimilarity } from "../../../narration/search/similarityText.ts";
 import type { ReplicaSearch } from "../../../store/search/searchPair.ts";
 import { summarizeSearchFaults } from "../../../store/search/searchTable.ts";
-import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useHighlightedMember } from "../../teaching/lessons/LessonMarkers.tsx";
 import { listReplicaMembers } from "../parts/compactCluster/clusterMembers.ts";
 import { MemberGlyph } from "../parts/compactCluster/MemberGlyph.tsx";
@@ -31,7 +31,7 @@ export interface Side {
 }
 
 export function describeRecall({ replicaId, alive, recall, outOf }: ReplicaSearch): string {
-  const name = shownName(replicaId);
+  const name = displayName(replicaId);
   if (!alive) return explainMissingPath(name, false);
   if (outOf === 0) return `${name} has no acknowledged items to find`;
   if (outOf === 1) return `${name} ${recall === 1 ? "finds" : "misses"} the best match`;
@@ -71,7 +71,7 @@ function Outcome({ search, route, target, isStuck, hasTwoModels }: OutcomeProps)
       )}
       {top === undefined ? null : (
         <p className="muted target-detail">
-          {route === undefined ? explainMissingPath(shownName(replicaId), true) : describeRoute(route, target)}
+          {route === undefined ? explainMissingPath(displayName(replicaId), true) : describeRoute(route, target)}
           {isStuck ? " No link leads closer." : ""}
           {hasTwoModels && faults.skipped > 0 ? " Items with the other model’s embeddings cannot be found." : ""}
         </p>
@@ -121,15 +121,15 @@ export function ReplicaSide({
 }: ReplicaSideProps): ReactNode {
   const { replicaId, alive } = search;
   const { frames } = useServices();
-  const member = useEqualView(
+  const member = useEqualViewState(
     () => frames.latest && listReplicaMembers(frames.latest).find(({ id }) => id === replicaId),
   );
   // While two models are in use, even a perfect index misses matches.
-  const hasTwoModels = useView(({ embedding }) => embedding !== undefined && embedding.remainingItems > 0);
+  const hasTwoModels = useViewState(({ embedding }) => embedding !== undefined && embedding.remainingItems > 0);
   const isHighlighted = useHighlightedMember() === replicaId;
   const isStuck = isDeadEnd(search) && !hasTwoModels;
   const isFinished = playback.hops === Number.POSITIVE_INFINITY;
-  const name = shownName(replicaId);
+  const name = displayName(replicaId);
   const start = route?.stops[0];
   return (
     <section className="target-side" aria-label={`Search on ${name}`} data-looked={isHighlighted ? "" : undefined}>
@@ -138,7 +138,7 @@ export function ReplicaSide({
           {member === undefined ? null : <MemberGlyph member={member} />}
           {chooser ?? (
             <span className="strong">
-              {copiedFrom === undefined ? member?.role : `if it had ${shownName(copiedFrom)}’s graph`}
+              {copiedFrom === undefined ? member?.role : `if it had ${displayName(copiedFrom)}’s graph`}
             </span>
           )}
         </div>

@@ -6,12 +6,12 @@ import { formatCount } from "../../../../base/formatText.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { createTarget, findRoute, type Target } from "../../../layout/search/searchTarget.ts";
-import { shownName } from "../../../names/shownNames.ts";
+import { displayName } from "../../../names/shownNames.ts";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { countVisibleSearches, listScriptedSearches } from "../../../store/lessons/lessonSearches.ts";
 import { compareResults, judgeReplicaSearch } from "../../../store/search/searchPair.ts";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";
 import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
 import { describeMapStatus } from "./MapSurface.tsx";
@@ -42,10 +42,10 @@ function buildPicture(model: MapModel, paired: ShownSearch, copyHolder: ReplicaI
     const search = judgeReplicaSearch(paired, id);
     const points = positions.flatMap((position) => (isStoredOn(model, id, position) ? (items[position] ?? []) : []));
     const route = search?.path && findRoute(search.path);
-    const startName = model.nameAt(model.positions.get(route?.stops[0]?.id ?? "") ?? -1);
+    const startName = model.nameAt(model.indexById.get(route?.stops[0]?.id ?? "") ?? -1);
     if (search === undefined) return [];
     const graph = (search.path?.graph ?? []).flatMap((ends) => {
-      const [from, to] = ends.map((end) => items[model.positions.get(end) ?? -1]);
+      const [from, to] = ends.map((end) => items[model.indexById.get(end) ?? -1]);
       return from && to ? { from, to } : [];
     });
     const side = { search, points, graph, route, startName };
@@ -86,13 +86,15 @@ function ReplicaChooser({ pair, id }: { readonly pair: ReplicaPair; readonly id:
   const ids = useReplicaIds();
   const [first, second] = pair;
   const choose = (name: string): void => {
-    const chosenId = ids.find((candidate) => shownName(candidate) === name) ?? id;
+    const chosenId = ids.find((candidate) => displayName(candidate) === name) ?? id;
     const other = chosenId === first || chosenId === second ? id : undefined;
     if (chosenId !== id)
       store.getState().chooseMapPair(id === first ? [chosenId, other ?? second] : [other ?? first, chosenId]);
   };
   const label = id === first ? "First replica" : "Second replica";
-  return <SelectField label={label} isInline value={shownName(id)} choices={ids.map(shownName)} onChoose={choose} />;
+  return (
+    <SelectField label={label} isInline value={displayName(id)} choices={ids.map(displayName)} onChoose={choose} />
+  );
 }
 
 interface SearchPairProps {
@@ -105,9 +107,11 @@ export function SearchPair({ scene, pair, isLesson }: SearchPairProps): ReactNod
   const { services, model } = scene;
   const stage = useStore(scene.store, (state) => state.loadStatus);
   const version = useStore(scene.store, (state) => state.version);
-  const isRevealed = useView((state) => !isLesson || countVisibleSearches(state) > 0);
-  const hasSeveralQueries = useView((state) => new Set(listScriptedSearches(state).map(({ text }) => text)).size > 1);
-  const isCopied = useView((state) => {
+  const isRevealed = useViewState((state) => !isLesson || countVisibleSearches(state) > 0);
+  const hasSeveralQueries = useViewState(
+    (state) => new Set(listScriptedSearches(state).map(({ text }) => text)).size > 1,
+  );
+  const isCopied = useViewState((state) => {
     const progress = selectLessonProgress(state);
     return progress !== undefined && getCurrentScene(progress)?.copiedIndex === true;
   });

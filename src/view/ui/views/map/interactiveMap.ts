@@ -345,7 +345,7 @@ export class InteractiveMap {
       markScale: this.#mark,
     };
     // The colour dataset has no shaded areas, unless they show shards.
-    const isBare = model.isColourMap && model.shards === undefined;
+    const isBare = model.isColourMap && model.shardByItem === undefined;
     const reach = isBare ? 0 : Math.min(this.#reachOf(model) * k, 90 * uiScale);
     const isUnfinished = this.#canvas.paint(renderer.points(model), transform, this.#isAnimating, reach);
     const titles = paintSpaces(context, model, transform);

@@ -72,9 +72,9 @@ export class MapLoader {
   }
 
   #canAsk(): boolean {
-    const { runId, config, failure } = this.#services.store.getState();
+    const { runId, config, runError } = this.#services.store.getState();
     const isResting = runId === this.#cooldown.runId && performance.now() < this.#cooldown.until;
-    return !isResting && !this.#isLayingOut && config !== undefined && failure === undefined;
+    return !isResting && !this.#isLayingOut && config !== undefined && runError === undefined;
   }
 
   #fetchItems(): Promise<Holdings | ShardedItems> {
@@ -126,7 +126,7 @@ export class MapLoader {
       return;
     }
     const report = (progress: number) => {
-      if (!this.#isClosed) this.#store.setState({ loadStatus: { kind: "laying", progress, items: model.size } });
+      if (!this.#isClosed) this.#store.setState({ loadStatus: { kind: "laying", progress, itemCount: model.size } });
     };
     report(0);
     const plane = await runPca(model.rows, model.dimension, report, this.#end.signal);

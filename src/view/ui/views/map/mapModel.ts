@@ -91,7 +91,7 @@ export class MapModel {
   dimension = 0;
   readonly ids: string[] = [];
   readonly payloads: ItemPayload[] = [];
-  readonly positions = new Map<string, number>();
+  readonly indexById = new Map<string, number>();
   /** Indices of the items re-embedded with the second model. */
   readonly reembedded = new Set<number>();
   /** The numbers of existing items with embeddings of the first model, and of the second. */
@@ -106,7 +106,7 @@ export class MapModel {
   readonly isColourMap: boolean;
   holdings: Holdings | undefined;
   /** Each item's shard, by item index. Only defined for a sharded cluster. */
-  shards: Uint8Array | undefined;
+  shardByItem: Uint8Array | undefined;
   #tallies = new Map<ReplicaId, Uint32Array>();
   /** For each replica, a counter for changes in the states of its items. */
   readonly #revisions = new Map<ReplicaId, number>();
@@ -178,7 +178,7 @@ export class MapModel {
       if (position === undefined || payload === undefined) continue;
       this.ids[position] = id;
       this.payloads[position] = payload;
-      this.positions.set(id, position);
+      this.indexById.set(id, position);
       if (updates.areReembedded[index] === true) this.reembedded.add(position);
       else this.reembedded.delete(position);
       this.#rows.set(
@@ -195,7 +195,7 @@ export class MapModel {
       const itemStates = shardedItemStates(holdings.acknowledgedStates);
       isNew ||= this.#worstStates === undefined || !areSame(this.#worstStates, itemStates);
       this.#worstStates = itemStates;
-      this.shards = holdings.shards;
+      this.shardByItem = holdings.shards;
       if (isNew) this.version += 1;
       return;
     }
@@ -215,7 +215,7 @@ export class MapModel {
 
   /** A cache key that changes with the points and with the run. */
   keyOf(filter: MapReplicaFilter): string {
-    if (this.shards !== undefined) return `store ${this.cursor.epoch} ${this.layoutVersion} ${this.version}`;
+    if (this.shardByItem !== undefined) return `store ${this.cursor.epoch} ${this.layoutVersion} ${this.version}`;
     const revisions = filter === "all" ? [...this.#revisions.values()] : [this.#revisions.get(filter)];
     return `${filter} ${this.cursor.epoch} ${this.layoutVersion} ${revisions.join(" ")}`;
   }
@@ -374,11 +374,11 @@ export class MapModel {
   }
 
   #forget(): void {
-    this.shards = undefined;
+    this.shardByItem = undefined;
     this.#worstStates = undefined;
     this.ids.length = 0;
     this.payloads.length = 0;
-    this.positions.clear();
+    this.indexById.clear();
     this.reembedded.clear();
     this.spaces = undefined;
     this.size = 0;

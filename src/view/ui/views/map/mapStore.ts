@@ -4,7 +4,7 @@ import type { MapReplicaFilter } from "./mapModel.ts";
 
 export type MapLoadStatus =
   | { readonly kind: "asking" }
-  | { readonly kind: "laying"; readonly progress: number; readonly items: number }
+  | { readonly kind: "laying"; readonly progress: number; readonly itemCount: number }
   | { readonly kind: "shown" }
   | { readonly kind: "failed"; readonly problem: string };
 

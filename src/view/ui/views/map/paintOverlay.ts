@@ -41,7 +41,7 @@ export function paintOverlay(
   const findNeighbour = (position: number): HighlightedItem | undefined =>
     highlights.find((item) => item.position === position);
   const ringedItems = [selectSceneItem(state) ?? selectMarkedResult(state), state.pointedItem].map((id) => {
-    const position = id === undefined ? undefined : model.positions.get(id);
+    const position = id === undefined ? undefined : model.indexById.get(id);
     if (position === undefined) return undefined;
     return measure(
       findNeighbour(position) ?? {

@@ -117,8 +117,8 @@ export function buildQueryOverlay(
     };
   }
   if (query.vector === undefined || comparison === undefined) return undefined;
-  const nearest = comparison.trueNearest.slice(0, HIGHLIGHT_COUNT).flatMap(({ id }) => model.positions.get(id) ?? []);
-  const queryPosition = query.itemId === undefined ? undefined : model.positions.get(query.itemId);
+  const nearest = comparison.trueNearest.slice(0, HIGHLIGHT_COUNT).flatMap(({ id }) => model.indexById.get(id) ?? []);
+  const queryPosition = query.itemId === undefined ? undefined : model.indexById.get(query.itemId);
   const exact = model.isColourMap ? model.coordinatesOf(query.vector) : undefined;
   if (exact === undefined && queryPosition === undefined && nearest.length === 0) return undefined;
   const cross =

@@ -13,7 +13,7 @@ import {
   searchCommandToQuery,
 } from "../../../store/lessons/lessonSearches.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../store/search/searchState.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import type { MapModel } from "./mapModel.ts";
 
@@ -52,18 +52,18 @@ export async function askForPairedSearch(
 /** In a lesson, the queries come from its script. */
 export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch | undefined> {
   const { store } = useServices();
-  const scenario = useView((state) => (selectLessonProgress(state) === undefined ? undefined : state.scenario));
-  const query = useView((state) => (scenario === undefined ? state.query : undefined));
+  const scenario = useViewState((state) => (selectLessonProgress(state) === undefined ? undefined : state.scenario));
+  const query = useViewState((state) => (scenario === undefined ? state.query : undefined));
   const scripted = useMemo(() => listScriptedSearches({ scenario }), [scenario]);
   const queries = useMemo(() => (query ? [query] : scripted.map(searchCommandToQuery)), [query, scripted]);
-  const k = useView(({ searchK, config }) => scripted[0]?.k ?? searchK ?? config?.workload.k ?? 1);
+  const k = useViewState(({ searchK, config }) => scripted[0]?.k ?? searchK ?? config?.workload.k ?? 1);
   const fetchPair = useCallback(
     (session: ClusterSession) => askForPairedSearch(session, pair, queries, k),
     [pair, queries, k],
   );
   const result = useRunQuery(fetchPair, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
   // The Search panel and the lesson's sandbox go on with the same query, unless that would give away an answer.
-  const isRevealed = useView((state) => countVisibleSearches(state) > 0);
+  const isRevealed = useViewState((state) => countVisibleSearches(state) > 0);
   const chosen = scenario && (isRevealed ? result.answer?.chosenQuery : EMPTY_QUERY);
   useEffect(() => {
     if (chosen !== undefined) store.getState().chooseQuery(chosen);

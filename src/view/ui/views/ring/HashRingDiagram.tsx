@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
 import { DiagramFrame } from "../parts/diagramFrame/DiagramFrame.tsx";
 import { HostTable } from "./HostTable.tsx";
@@ -14,9 +14,9 @@ import { VirtualNodes } from "./VirtualNodes.tsx";
 import "./hashRing.css";
 
 function Ring(): ReactNode {
-  const frame = useView(({ sharded }) => sharded);
-  const config = useView((state) => state.config);
-  const progress = useView(selectLessonProgress);
+  const frame = useViewState(({ sharded }) => sharded);
+  const config = useViewState((state) => state.config);
+  const progress = useViewState(selectLessonProgress);
   useReportViewReady(config !== undefined);
   if (config === undefined) return null;
   if (frame?.config.placement !== "ring") {
@@ -53,7 +53,9 @@ function describePlacement({ sharded }: ViewState): string | undefined {
 
 export default function HashRingDiagram(): ReactNode {
   // A lesson introduces the rule in its own time.
-  const note = useView((state) => (selectLessonProgress(state) === undefined ? describePlacement(state) : undefined));
+  const note = useViewState((state) =>
+    selectLessonProgress(state) === undefined ? describePlacement(state) : undefined,
+  );
   return (
     <DiagramFrame name="Hash ring" title="Hash ring" note={note && <p className="muted">{note}</p>}>
       <Ring />

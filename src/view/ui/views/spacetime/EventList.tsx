@@ -6,7 +6,7 @@ import type { ChronicleEvent } from "../../../../model/protocol/events/chronicle
 import { eventsWithin } from "../../../layout/events/spacetimeLayout.ts";
 import type { NarrationContext } from "../../../narration/events/eventText.ts";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
 import { describeDiagramEvent, isNotable } from "./eventText.ts";
 import type { SpacetimeStore } from "./spacetimeStore.ts";
 
@@ -24,12 +24,12 @@ export function EventList({ diagram, context, onChoose }: EventListProps) {
   const [showsAll, showAll] = useState(false);
   const passage = useStore(diagram, (state) => state.passage);
   const window = useStore(diagram, (state) => state.window);
-  const chosen = useView((state) => state.spacetimeSelection);
+  const chosen = useViewState((state) => state.spacetimeSelection);
   const within = eventsWithin(passage.events, window.from, window.to);
   const wanted = showsAll ? within : within.filter(isNotable);
   const rows = wanted.slice(-MAX_LISTED_EVENTS);
   // The diagram veils these events.
-  const firstAhead = useView(({ virtualNow, isPlaying, extent }) =>
+  const firstAhead = useViewState(({ virtualNow, isPlaying, extent }) =>
     isPlaying && virtualNow >= extent.end ? undefined : rows.find(({ at }) => at > virtualNow)?.id,
   );
   const messages = new Map(showsAll ? passage.messages.map((message) => [message.id, message]) : []);

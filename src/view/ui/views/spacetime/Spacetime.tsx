@@ -18,7 +18,7 @@ import type { NarrationContext } from "../../../narration/events/eventText.ts";
 import type { DiagramSelection } from "../../../store/openViews.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { createNarrationContext, useNarrationContext } from "../../shared/hooks/narrationContext.ts";
 import { CompactCluster } from "../parts/compactCluster/CompactCluster.tsx";
 import { DiagramView } from "./diagramView.ts";
@@ -34,7 +34,7 @@ const LOOKBACK_FACTOR = 5;
 
 /** Sends each question "why?" to the session, and stores its answer. A later question replaces an earlier one. */
 function useExplanations(services: AppServices, diagram: SpacetimeStore): void {
-  const why = useView((state) => state.why);
+  const why = useViewState((state) => state.why);
   useEffect(() => {
     if (why === undefined) {
       diagram.setState({ answer: { kind: "none" } });
@@ -91,10 +91,10 @@ function describeSelection(chosen: DiagramSelection, passage: RunSegment, contex
 /** The selected event or message, with buttons for it. */
 function SelectionDetails({ diagram }: { readonly diagram: SpacetimeStore }) {
   const services = useServices();
-  const chosen = useView((state) => state.spacetimeSelection);
+  const chosen = useViewState((state) => state.spacetimeSelection);
   const passage = useStore(diagram, (state) => state.passage);
   const context = useNarrationContext();
-  const askWhy = useView((state) => state.askWhy);
+  const askWhy = useViewState((state) => state.askWhy);
   const about = chosen && describeSelection(chosen, passage, context);
   if (about === undefined) return null;
   return (
@@ -188,7 +188,7 @@ function choose(services: AppServices, diagram: SpacetimeStore, pointed: Diagram
 /** Scrolls the event being explained into view, or else the selection with which the diagram opens. */
 function useRevealExplainedEvent(diagram: SpacetimeStore, view: DiagramView | undefined): void {
   const { store } = useServices();
-  const explainedAt = useView(({ why }) => why?.at);
+  const explainedAt = useViewState(({ why }) => why?.at);
   useEffect(() => {
     const at = explainedAt ?? store.getState().spacetimeSelection?.at;
     const { from, to } = diagram.getState().window;
@@ -205,8 +205,8 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
   const [diagram] = useState(createSpacetimeStore);
   const { surface, canvas, hint, view, onKey } = useDiagram(services, diagram);
   const answer = useStore(diagram, (state) => state.answer);
-  const askWhy = useView((state) => state.askWhy);
-  const hasStage = useView(({ view }) => view === "both") && !isNarrow;
+  const askWhy = useViewState((state) => state.askWhy);
+  const hasStage = useViewState(({ view }) => view === "both") && !isNarrow;
   useExplanations(services, diagram);
   useRevealExplainedEvent(diagram, view);
   const context = useNarrationContext();

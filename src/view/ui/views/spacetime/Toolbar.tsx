@@ -11,7 +11,7 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { moveFocus } from "../../shared/controls/moveFocus.ts";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useRovingTabIndex } from "../../shared/controls/useRovingTabIndex.ts";
-import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import type { DiagramView } from "./diagramView.ts";
 import { savePng, saveShivizLog, saveSvg } from "./exportFiles.ts";
 import type { SpacetimeStore } from "./spacetimeStore.ts";
@@ -61,8 +61,8 @@ export function Toolbar({ diagram, view, isNarrow }: ToolbarProps) {
   const spacing = useStore(diagram, (state) => state.spacing);
   const isDown = useStore(diagram, (state) => state.shown === "down");
   const isFollowing = useStore(diagram, (state) => state.isFollowing);
-  const isBeside = useView((state) => state.view === "both");
-  const openView = useView((state) => state.openView);
+  const isBeside = useViewState((state) => state.view === "both");
+  const openView = useViewState((state) => state.openView);
   const bar = useRef<HTMLDivElement>(null);
   useRovingTabIndex(bar);
   return (

@@ -6,7 +6,7 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import { CONTROLLER } from "../../../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../../../model/protocol/events/chronicle.ts";
-import { shownName, withNamesAsOf } from "../../../names/shownNames.ts";
+import { displayName, withNamesAsOf } from "../../../names/shownNames.ts";
 import { describeTracedMessage, toMidSentence } from "../../../narration/events/claimText.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../../../narration/events/eventText.ts";
 import { formatItem } from "../../../narration/itemNames.ts";
@@ -49,7 +49,7 @@ function describeTrigger(
       .map((text, at) => (at === 0 ? text : toMidSentence(text)))
       .join("; ");
   const who =
-    event.actor === undefined ? "someone" : event.actor === CONTROLLER ? "The controller" : shownName(event.actor);
+    event.actor === undefined ? "someone" : event.actor === CONTROLLER ? "The controller" : displayName(event.actor);
   const { trigger } = event;
   switch (trigger.kind) {
     case "message":

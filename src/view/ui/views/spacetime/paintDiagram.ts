@@ -3,7 +3,7 @@
 import { type Address, isClient } from "../../../../base/ids.ts";
 import { orientPoint, type SpacetimeLayout } from "../../../layout/events/spacetimeLayout.ts";
 import { timeTicks } from "../../../layout/timeline/timeTicks.ts";
-import { shownName, withNamesAsOf } from "../../../names/shownNames.ts";
+import { displayName, withNamesAsOf } from "../../../names/shownNames.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import type { DisplayList } from "./displayList.ts";
 import type { DiagramLabel } from "./labelOverlap.ts";
@@ -61,7 +61,7 @@ export function layoutRuler(picture: DiagramPicture) {
 export function lifelineLabels({ lines, plan, plot, palette }: DiagramPicture): readonly DiagramLabel[] {
   const isRight = plan.direction === "right";
   return [...lines].map(([who, across]) => ({
-    text: withNamesAsOf((plan.from + plan.to) / 2, () => shownName(who)),
+    text: withNamesAsOf((plan.from + plan.to) / 2, () => displayName(who)),
     at: isRight ? { x: 8, y: plot.top + across + 5 } : { x: plot.left + across, y: 18 },
     anchor: isRight ? "start" : "middle",
     colour: palette.ink,

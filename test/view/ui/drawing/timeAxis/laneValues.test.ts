@@ -23,7 +23,7 @@ it.each([1, 2, 3].slice(0, caseCount(3, 1)))("counts all hints held for an isola
   const monitor = attachMonitor(run.state, { verdicts: false, answerQuality: false, view: false });
   run.command({ kind: "isolate", replicaId: away });
   run.runFor(seconds(2));
-  const letters = run.state.members.flatMap(({ disk }) => disk.leaderlessDisk?.hints ?? []);
+  const letters = run.state.replicas.flatMap(({ disk }) => disk.leaderlessDisk?.hints ?? []);
   const own = letters.filter(({ to }) => to === away);
   expect(own.length).toBeGreaterThan(0);
   const peers = assertDefined(monitor.divergence, "who lacks what");

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { isDatasetInMemory, unloadAllBut } from "../../../../../src/data/datasets/loadedDatasets.ts";
 import type { DataFileResult, ReadFileInWorker } from "../../../../../src/data/importing/fileReading.ts";
-import type { FileChoices, ImportedDataset } from "../../../../../src/model/protocol/dataset.ts";
+import type { ImportedDataset, ParseOptions } from "../../../../../src/model/protocol/dataset.ts";
 import { openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
 import "../../../../../src/view/ui/files/importVectors/SearchByItem.tsx";
@@ -169,7 +169,7 @@ describe("the import dialog", () => {
   });
 
   it("offers samples of a file that is too large", async () => {
-    const asked: FileChoices[] = [];
+    const asked: ParseOptions[] = [];
     const readFileInWorker: ReadFileInWorker = (_file, _name, choices) => {
       asked.push(choices);
       const problem = { message: "Too many.", samples: [{ first: 12_500 }, { every: 5 }] };

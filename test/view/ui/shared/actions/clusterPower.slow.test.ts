@@ -44,12 +44,12 @@ it.each([
   const getStory = (): Story => selectShardedStory(store.getState()) ?? selectStory(store.getState());
   await performAction(OFF, page);
   await expect.poll(listAllowed).toEqual([false, true]);
-  const { sentence, reason, step } = getStory();
-  expect([sentence, step?.label]).toEqual([`Writes have stopped: all ${who} are down.`, "Power on the cluster"]);
+  const { headline, reason, button } = getStory();
+  expect([headline, button?.label]).toEqual([`Writes have stopped: all ${who} are down.`, "Power on the cluster"]);
   expect(reason.includes("controller")).toBe(store.getState().controller !== undefined);
-  await performStoryAction(page, assertDefined(step, "the button").action);
+  await performStoryAction(page, assertDefined(button, "the button").action);
   await expect.poll(listAllowed).toEqual([true, false]);
-  expect(getStory().sentence).not.toBe(sentence);
+  expect(getStory().headline).not.toBe(headline);
 });
 
 it("starts no branch if the run advances between the restarts", async () => {
@@ -58,7 +58,7 @@ it("starts no branch if the run advances between the restarts", async () => {
   await session.open(compileInputs({ until: "60s" }), seconds(3));
   await expect.poll(() => frames.latest?.virtualNow).toBe(seconds(3));
   await performAction(OFF, page);
-  await expect.poll(() => selectStory(store.getState()).step?.label).toBe("Power on the cluster");
+  await expect.poll(() => selectStory(store.getState()).button?.label).toBe("Power on the cluster");
   let sent = 0;
   const command: typeof session.command = async (...args) => {
     if (sent++ === 1) {
@@ -72,7 +72,7 @@ it("starts no branch if the run advances between the restarts", async () => {
   });
   await performStoryAction(
     { ...page, session: slowSession },
-    assertDefined(selectStory(store.getState()).step, "the button").action,
+    assertDefined(selectStory(store.getState()).button, "the button").action,
   );
   expect(sent).toBe(3);
   expect(store.getState().branches).toEqual([]);

@@ -154,9 +154,9 @@ describe("the frame loop", () => {
       await settle();
       session.show({ events: [worldEvent({ kind: "commandDone", command: { kind: "heal" }, by })] });
       await paint(16);
-      expect(store.getState().feed).toHaveLength(0);
+      expect(store.getState().eventFeed).toHaveLength(0);
       await paint(STORE_UPDATE_INTERVAL_MS);
-      expect(store.getState().feed).toHaveLength(1);
+      expect(store.getState().eventFeed).toHaveLength(1);
     }
   });
 
@@ -186,7 +186,7 @@ describe("the frame loop", () => {
       await paint(16);
     }
     await paint(200);
-    expect(store.getState().feed).toHaveLength(30);
+    expect(store.getState().eventFeed).toHaveLength(30);
   });
 
   it("never has two pulls in flight", async () => {
@@ -218,10 +218,10 @@ describe("the frame loop", () => {
     session.pull = () => Promise.reject(new Error("the loop is gone"));
     const { store, paint, settle } = aLoop(session);
     await settle();
-    expect(store.getState().failure).toMatchObject({ message: "the loop is gone" });
+    expect(store.getState().runError).toMatchObject({ message: "the loop is gone" });
     session.pull = pull;
     await paint(200);
-    expect(store.getState().failure).toBeUndefined();
+    expect(store.getState().runError).toBeUndefined();
   });
 
   it("stops", async () => {
@@ -307,7 +307,7 @@ describe("the frame loop of a paused run", () => {
       expect(answers).toHaveLength(1);
       answers[0]?.(stale);
       await expectToFallAsleep(loop);
-      expect(store.getState().feed).toHaveLength(1);
+      expect(store.getState().eventFeed).toHaveLength(1);
     }
   });
 

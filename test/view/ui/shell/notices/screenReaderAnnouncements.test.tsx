@@ -69,7 +69,7 @@ const answered: UserSearch = {
     k: 2,
     policy: "any",
     kind: "led",
-    askedAt: seconds(5),
+    startedAt: seconds(5),
     outcome: "empty",
     sentTo: [r1],
   },
@@ -106,7 +106,9 @@ describe("the live region", () => {
     const { store } = await renderApp({ shows: "plain" });
     const region = document.querySelector(".sr-only[aria-live]");
     const turn = (replicaId: typeof r1) => {
-      act(() => store.patchState(({ feed }) => ({ feed: [...feed, done({ kind: "pause", replicaId })] })));
+      act(() =>
+        store.patchState(({ eventFeed }) => ({ eventFeed: [...eventFeed, done({ kind: "pause", replicaId })] })),
+      );
       act(() => vi.advanceTimersByTime(2_000));
     };
     turn(r1);

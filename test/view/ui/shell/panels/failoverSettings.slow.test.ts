@@ -143,8 +143,8 @@ it("compares long enough for a slow controller to fail over, which two Raft repl
   const [asynchronous, , synchronous, elected] = runs.map(({ run }) => run.measures);
   expect(asynchronous?.lost).toBeGreaterThan(0);
   expect(synchronous).toMatchObject({ lost: 0, leaderChanges: 1 });
-  expect(synchronous?.unavailable).toBeLessThan(seconds(31));
-  expect(elected?.unavailable).toBeGreaterThan(seconds(40));
+  expect(synchronous?.unavailableTime).toBeLessThan(seconds(31));
+  expect(elected?.unavailableTime).toBeGreaterThan(seconds(40));
 });
 
 it("says that columns without a controller leave out its faults", () => {

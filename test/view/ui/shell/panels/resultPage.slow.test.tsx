@@ -13,7 +13,7 @@ import { previewClient, sendSearch, setTextQuery } from "../../../../../src/view
 import { tryCommand } from "../../../../../src/view/controllers/tryCommand.ts";
 import { formatSimilarity } from "../../../../../src/view/narration/search/similarityText.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/search/searchState.ts";
-import { AppContext, useView } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
+import { AppContext, useViewState } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import SearchPanel from "../../../../../src/view/ui/shell/panels/search/SearchPanel.tsx";
 import { useSearchPolling } from "../../../../../src/view/ui/shell/panels/search/useSearchPolling.ts";
 import { ShardNarration } from "../../../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
@@ -27,7 +27,7 @@ import { CUT_OFF_R3, JACKET, QUIET, STALE_VECTOR } from "../../../../support/sta
 
 function Search(): ReactNode {
   useSearchPolling();
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
   return (
     <>
       {isSharded ? <ShardNarration /> : <SearchNarration />}

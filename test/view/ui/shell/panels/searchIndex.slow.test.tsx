@@ -48,11 +48,11 @@ const path: SearchPath = {
   ef: 64,
   layers: [240, 15, 1],
   steps: [
-    { layer: 2, id: "p-294", score: 0.1, isDead: false, from: undefined, checked: [] },
-    { layer: 1, id: "p-012", score: 0.4, isDead: false, from: undefined, checked: [] },
-    { layer: 0, id: "p-012", score: 0.4, isDead: false, from: undefined, checked: [] },
-    { layer: 0, id: "p-099", score: 0.6, isDead: true, from: undefined, checked: [] },
-    { layer: 0, id: "p-007", score: 0.9, isDead: false, from: undefined, checked: [] },
+    { layer: 2, id: "p-294", score: 0.1, isDead: false, parentStep: undefined, scoredNodes: [] },
+    { layer: 1, id: "p-012", score: 0.4, isDead: false, parentStep: undefined, scoredNodes: [] },
+    { layer: 0, id: "p-012", score: 0.4, isDead: false, parentStep: undefined, scoredNodes: [] },
+    { layer: 0, id: "p-099", score: 0.6, isDead: true, parentStep: undefined, scoredNodes: [] },
+    { layer: 0, id: "p-007", score: 0.9, isDead: false, parentStep: undefined, scoredNodes: [] },
   ],
   scoredCount: 57,
   foundIds: ["p-007", "p-012"],
@@ -280,7 +280,7 @@ describe("the search path", () => {
 
   it("draws one mark per step, even if an id appears twice in a layer", async () => {
     const error = vi.spyOn(console, "error");
-    const twice = { layer: 0, id: "p-007", score: 0.9, isDead: true, from: undefined, checked: [] };
+    const twice = { layer: 0, id: "p-007", score: 0.9, isDead: true, parentStep: undefined, scoredNodes: [] };
     const way = await shown(() => Promise.resolve({ ...path, steps: [...path.steps, twice] }));
     const picture = await way.findByRole("img");
     expect(picture.querySelectorAll(".search-path-mark")).toHaveLength(6);

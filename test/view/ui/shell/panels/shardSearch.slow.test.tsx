@@ -38,7 +38,7 @@ async function previewDeadShard() {
   const run = createMonitoredShardedRun(config, datasetByName("products"));
   run.runUntil(seconds(1));
   const items = run.shards.flatMap(({ state }) => [
-    ...(mirrorOf(assertDefined(state.members[0], "r1"))?.items.values() ?? []),
+    ...(mirrorOf(assertDefined(state.replicas[0], "r1"))?.items.values() ?? []),
   ]);
   const like = assertDefined(items[0], "an item");
   for (const machine of [1, 2, 3]) runAfter(run, 1, { kind: "crash", replicaId: replicaId(machine) });
@@ -81,7 +81,7 @@ it("shows what a dead shard costs, and the same rows for a sent search", async (
   const sent = { clientId: assertDefined(search.clientId, "a client"), at: run.at, label: query.label };
   runAfter(run, 3, { kind: "search", client: sent.clientId, values, k: 5 });
   await emit(captureShardedFrame(run));
-  act(() => store.getState().chooseSentSearch(sent));
+  act(() => store.getState().setSentSearch(sent));
   await screen.findByText(/heard from 5 of 6 shards/);
   await waitFor(() => expect(listRows()).toEqual(rows));
   // A later search makes the run forget these items.

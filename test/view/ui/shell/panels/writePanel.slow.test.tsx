@@ -148,7 +148,7 @@ it("updates a receipt as the write replicates, and offers a retry if the outcome
     requestId: 77,
     clientId: c1,
     operation: { kind: "delete", id: "p-001" },
-    askedAt: seconds(5),
+    startedAt: seconds(5),
     outcome: "pending",
     redirects: 1,
     version: { term: term(3), logIndex: logIndex(42) },

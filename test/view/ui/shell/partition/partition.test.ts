@@ -63,7 +63,7 @@ it.each([3, 4, 5, 7, 9])("“Halves” leaves any leader of %i replicas with a c
   const clients = clientIds(3).map((id, at) => ({
     clientId: id,
     homeReplica: replicaId(at + 1),
-    strandedAt: undefined,
+    strandedOn: undefined,
     missedWrite: undefined,
   }));
   for (const leader of replicaIds(total)) {

@@ -125,7 +125,10 @@ describe("a shared run", () => {
     const { content } = await pauseAndCaptureRun(await aPage());
     const { moment } = content;
     const page = await aPage();
-    const made = { ...content, moment: { ...moment, events: (moment.events ?? 0) + 500, hash: "0123456789abcdef" } };
+    const made = {
+      ...content,
+      moment: { ...moment, eventCount: (moment.eventCount ?? 0) + 500, hash: "0123456789abcdef" },
+    };
     expect(await openRunContent(page, made, false)).toEqual({ isOpen: true, hash: "other" });
     expect(await placeOf(page)).toEqual(moment);
   });

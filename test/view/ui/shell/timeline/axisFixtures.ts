@@ -77,7 +77,7 @@ export function buildPaintData(history: AxisHistory, pixelRatio = 1): AxisPaintD
     },
     playheadX: timeToX(window, WIDTH, now),
     lanes: { samples, recalls, writes, leaderships, marks: [] },
-    outages: { overall: [], byShard: [], omitted: 0, knownUntil: undefined },
+    outages: { overall: [], byShard: [], omittedCount: 0, knownUntil: undefined },
     highlighted: history.isEmphasised ? r2 : undefined,
     xOf: (at) => timeToX(window, WIDTH, at),
   };

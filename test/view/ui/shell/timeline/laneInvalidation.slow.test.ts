@@ -89,11 +89,11 @@ const placesAround = (from: number): readonly number[] =>
   Array.from({ length: WIDTH }, (_, x) => x + 0.37).filter((x, index) => index % 8 === 0 || Math.abs(x - from) < 12);
 
 /** Asserts that the cached part plus the repainted part equals a full repaint. */
-function expectSame(before: Painted, next: Painted, { shift, from }: LaneRepaint): void {
+function expectSame(before: Painted, next: Painted, { shift, fromX }: LaneRepaint): void {
   const moved = shift / next.data.pixelRatio;
-  const again = recordedFrom(next.lanes, from);
-  for (const x of placesAround(from)) {
-    const seen = x < from ? seenAt(before.recorded(), x + moved) : seenAt(again, x);
+  const again = recordedFrom(next.lanes, fromX);
+  for (const x of placesAround(fromX)) {
+    const seen = x < fromX ? seenAt(before.recorded(), x + moved) : seenAt(again, x);
     expect(seen).toEqual(seenAt(next.recorded(), x));
   }
 }
@@ -131,7 +131,7 @@ describe("the cached lane image", () => {
     const later = { ...history, now: millis(history.now / 1_000 + 200) };
     const refresh = planLaneRepaint(painted(history), painted(later));
     expect(refresh?.shift).toBe(8);
-    expect(refresh?.from).toBeGreaterThan(0.85 * WIDTH);
+    expect(refresh?.fromX).toBeGreaterThan(0.85 * WIDTH);
   });
 
   it("is unchanged while the user views an earlier range", () => {
@@ -139,7 +139,7 @@ describe("the cached lane image", () => {
     const later = { ...history, now: millis(history.now / 1_000 + 900) };
     const refresh = planLaneRepaint(painted(history), painted(later));
     expect(refresh?.shift).toBe(0);
-    expect(refresh?.from).toBeGreaterThanOrEqual(WIDTH - 5);
+    expect(refresh?.fromX).toBeGreaterThanOrEqual(WIDTH - 5);
   });
 
   it("is fully repainted after any other change", () => {

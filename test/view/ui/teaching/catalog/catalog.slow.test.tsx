@@ -58,7 +58,7 @@ it("restarts the timetable when the same lecture is started again", async () => 
   const lecture = {
     id,
     isBlack: false,
-    began: 0,
+    beganAt: 0,
     timedLesson: undefined,
     timetableStart: { began: 0, minute: 0 },
     votes: {},

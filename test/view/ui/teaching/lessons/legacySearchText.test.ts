@@ -19,7 +19,7 @@ it("restores the search text of a lesson saved without it", () => {
   });
   const left = restoreSavedLesson({
     inputs: { ...today.inputs, commands },
-    moment: { at: seconds(5), events: undefined, hash: undefined },
+    moment: { at: seconds(5), eventCount: undefined, hash: undefined },
     speed: 1,
     isPlaying: false,
     lesson: name,

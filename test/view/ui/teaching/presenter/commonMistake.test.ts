@@ -13,7 +13,7 @@ import { initialLessonProgress, lessonNamed } from "../../../../support/lessonSt
 
 const id = "lecture-1";
 if (!isLectureId(id)) throw new Error("That should be an id.");
-const begun = { id, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined };
+const begun = { id, isBlack: false, beganAt: 0, timedLesson: undefined, timetableStart: undefined };
 
 /** Returns the view state after the question in a lesson's second scene has been revealed. */
 async function answered(name: string, first: VoteCounts, second?: VoteCounts) {

@@ -16,11 +16,17 @@ async function hostExercise() {
   const [services, id] = [await createHeadlessPage(), "a-lecture"];
   if (!isLectureId(id)) throw new Error("This is no id of a lecture.");
   await playLesson(services, lessonNamed("one-press"), { sceneIndex: 1, step: "said", guesses: [] });
-  const classSession = { connection: "open", addresses: [], here: 3, isDoorOpen: true, showsCode: false } as const;
+  const classSession = {
+    connection: "open",
+    addresses: [],
+    phoneCount: 3,
+    isDoorOpen: true,
+    showsCode: false,
+  } as const;
   const lecture = {
     id,
     isBlack: false,
-    began: 0,
+    beganAt: 0,
     timedLesson: undefined,
     timetableStart: undefined,
     votes: {},

@@ -9,7 +9,7 @@ import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/
 
 const id = "lecture-1";
 if (!isLectureId(id)) throw new Error("That should be an id.");
-const lecture = { id, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
+const lecture = { id, isBlack: false, beganAt: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
 
 it.each(loadBuiltInLessons())(
   "$name: shows the scene's sentence above its question, even while hands are counted",

@@ -14,7 +14,7 @@ it("names the lesson that is loading until it is ready", async () => {
   if ("problem" in scenario || !isLectureId(lecture)) throw new Error("The chapter or the id is none.");
   const { store } = page;
   store.patchState({
-    lecture: { id: lecture, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} },
+    lecture: { id: lecture, isBlack: false, beganAt: 0, timedLesson: undefined, timetableStart: undefined, votes: {} },
   });
   const titles = new Set([buildLectureView(store.getState())?.title]);
   const [before] = titles;

@@ -27,14 +27,14 @@ if (!isLectureId(id)) throw new Error("That should be an id.");
 const classSession = {
   connection: "open",
   addresses: ["http://laptop/v"],
-  here: 8,
+  phoneCount: 8,
   isDoorOpen: true,
   showsCode: false,
 } as const;
 const lecture: Lecture = {
   id,
   isBlack: false,
-  began: 0,
+  beganAt: 0,
   timedLesson: undefined,
   timetableStart: undefined,
   votes: {},
@@ -152,10 +152,10 @@ it("moves the summary to the lecturer's notes when two votes share the projector
 });
 
 it("lets the lecturer mark stale results, but only if phones have joined", () => {
-  const isMarked = (here: number, markedShopId?: string) =>
+  const isMarked = (phoneCount: number, markedShopId?: string) =>
     hasLecturerMarkedResults({
       ...withSearchPanel,
-      lecture: { ...lecture, classSession: { ...classSession, here, markedShopId } },
+      lecture: { ...lecture, classSession: { ...classSession, phoneCount, markedShopId } },
     });
   expect([isMarked(0), isMarked(3), isMarked(3, questionKey(withSearchPanel))]).toEqual([undefined, false, true]);
   expect(buildLectureView(withSearchPanel)?.room?.tell).toBe("Mark stale results");

@@ -61,18 +61,22 @@ const place = fc
 
 it("restores the scene, the timers and both rounds of votes", () => {
   fc.assert(
-    fc.property(place, fc.dictionary(question, votes), fc.nat(), ({ lessonProgress, scenario }, counted, began) => {
+    fc.property(place, fc.dictionary(question, votes), fc.nat(), ({ lessonProgress, scenario }, counted, beganAt) => {
       const lecture: Lecture = {
         id,
         isBlack: false,
-        began,
-        timedLesson: { lesson: scenario.lesson, began: began + 1 },
-        timetableStart: { began, minute: 5 },
+        beganAt,
+        timedLesson: { lesson: scenario.lesson, began: beganAt + 1 },
+        timetableStart: { began: beganAt, minute: 5 },
         votes: counted,
       };
       const state = { ...createViewStore().getState(), scenario, lessonProgress, lecture };
       const left = parseSavedLecture(serializeLecture(state, lecture, 1_000), 2_000);
-      expect(left).toMatchObject({ began, course: { began, minute: 5 }, place: { began: began + 1 } });
+      expect(left).toMatchObject({
+        began: beganAt,
+        course: { began: beganAt, minute: 5 },
+        place: { began: beganAt + 1 },
+      });
       expect(left && restoreVotes(left)).toEqual({ ...counted });
       const again = left?.place && restoreLectureLesson(left.place);
       if (again == null || "problem" in again || left?.place == null) throw new Error("There should be a lesson.");
@@ -89,7 +93,7 @@ it("restores the scene, the timers and both rounds of votes", () => {
 
 it("rejects invalid text and expired lectures", () => {
   const { getState } = createViewStore();
-  const lecture = { id, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
+  const lecture = { id, isBlack: false, beganAt: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
   const text = serializeLecture(getState(), lecture, 0);
   expect(parseSavedLecture(text, 60_000)).toBeDefined();
   expect(parseSavedLecture(text, 24 * 3_600_000)).toBeUndefined();
@@ -131,7 +135,7 @@ it.each([...REVERSED_QUESTIONS])("the reversed question %s has %i choices", (key
 });
 
 it("saves the whole lesson only if it differs from the built-in lesson of the same name", () => {
-  const lecture = { id, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
+  const lecture = { id, isBlack: false, beganAt: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
   const save = (scenario: LoadedLesson) => {
     const state = { ...createViewStore().getState(), scenario, lessonProgress: begunOf(scenario), lecture };
     return parseSavedLecture(serializeLecture(state, lecture, 0), 0)?.place;

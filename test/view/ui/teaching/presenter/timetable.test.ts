@@ -17,7 +17,7 @@ import { lessonNamed } from "../../../../support/lessonStops.ts";
 
 const id = "lecture-1";
 if (!isLectureId(id)) throw new Error("That should be an id.");
-const lecture = { id, isBlack: false, began: 0, votes: {}, timedLesson: undefined, timetableStart: undefined };
+const lecture = { id, isBlack: false, beganAt: 0, votes: {}, timedLesson: undefined, timetableStart: undefined };
 
 const follow = (followedLecture?: string): ViewState => ({
   ...createViewStore().getState(),

@@ -49,7 +49,7 @@ it("ignores shortcuts behind the black screen", async () => {
 it("leaves the page usable if the presentation ends while the QR code is shown", async () => {
   const { services } = await presented();
   const { store } = services;
-  const classSession = { connection: "open", addresses: [], here: 0, isDoorOpen: true, showsCode: true } as const;
+  const classSession = { connection: "open", addresses: [], phoneCount: 0, isDoorOpen: true, showsCode: true } as const;
   act(() => store.patchState(({ lecture }) => ({ lecture: lecture && { ...lecture, classSession } })));
   const stage = document.querySelector(".app-stage");
   expect(stage).toHaveAttribute("inert");

@@ -21,7 +21,7 @@ export function followed(page: HeadlessPage) {
   onTestFinished(watchPuzzleAttempts(page, scenario, (next) => (tried = next)));
   const stands = (stage: string, moves: number) =>
     vi.waitFor(() => {
-      expect([getPuzzleStage(scenario.puzzle, tried, page.store.getState()), tried.outcome?.moves]).toEqual([
+      expect([getPuzzleStage(scenario.puzzle, tried, page.store.getState()), tried.outcome?.moveCount]).toEqual([
         stage,
         moves,
       ]);

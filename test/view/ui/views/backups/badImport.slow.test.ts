@@ -47,18 +47,18 @@ it.each([26.1, 106.1, 206.1, 326.1].slice(0, caseCount(4, 2)))(
     const after = await seek(deleteAt + 10);
     expect(after.discarded).toBe(best.discarded);
     expect(after.replicas.map(({ items }) => items)).toEqual([best.items, best.items, best.items]);
-    expect(narrateBackups(after).sentence).toBe(`The restore brought back ${best.items} tents.`);
+    expect(narrateBackups(after).headline).toBe(`The restore brought back ${best.items} tents.`);
   },
 );
 
 it("narrates one restored replica, the newest backup, a second restore and the past", async () => {
   const { page, ask, seek, restore, noticed } = await openAndDelete();
-  expect(narrateBackups(noticed).sentence).toBe("The tents are gone from every replica.");
+  expect(narrateBackups(noticed).headline).toBe("The tents are gone from every replica.");
   await dispatchCommand(page, { kind: "restoreBackup", to: seconds(20), replayLog: false, only: replicaId(3) });
-  expect(narrateBackups(await ask()).sentence).toBe("r3 has tents again.");
-  expect(narrateBackups(await seek(36.1)).sentence).toBe("Restoring r3 alone did not help.");
+  expect(narrateBackups(await ask()).headline).toBe("r3 has tents again.");
+  expect(narrateBackups(await seek(36.1)).headline).toBe("Restoring r3 alone did not help.");
   await restore((await ask()).backups.at(-1));
-  expect(narrateBackups(await seek(38.1)).sentence).toBe("The restore brought back no tents.");
+  expect(narrateBackups(await seek(38.1)).headline).toBe("The restore brought back no tents.");
   const good = (await ask()).backups[1];
   await restore(good);
   const after = await seek(70);

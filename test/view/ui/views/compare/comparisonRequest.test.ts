@@ -167,17 +167,17 @@ const measures: RunMeasures = {
   clientWriteP99: 1_230,
   clientReadP50: 22.5,
   clientReadP99: 31,
-  unavailable: micros(2_350_000),
+  unavailableTime: micros(2_350_000),
   leaderChanges: 1,
-  clientWrites: [],
-  clientReads: [],
+  writeHistogram: [],
+  readHistogram: [],
 };
 
 function comparedRun(name: string, parts: Partial<ComparedRun> = {}): ComparedRun {
   return {
     ...{
       name,
-      voters: 3,
+      voterCount: 3,
       inputs: inputsOf(),
       settings: comparedSettingsOf(DEFAULT_CLUSTER),
       runHash: "00112233aabbccdd",

@@ -40,7 +40,7 @@ const order = { kind: "settings", columns: [], inputs, since: "here", ...span } 
 function runsOf(columns: readonly ComparedSettings[], measures: readonly Partial<RunMeasures>[]): readonly NamedRun[] {
   const runs = columns.map(
     (settings, position): ComparedRun => ({
-      ...{ name: settings.mode, settings, voters: 3, inputs, runHash: "00112233aabbccdd", points: [], targets: [] },
+      ...{ name: settings.mode, settings, voterCount: 3, inputs, runHash: "00112233aabbccdd", points: [], targets: [] },
       ignored: [],
       measures: { ...CALM_MEASURES, ...measures[position] },
     }),
@@ -195,7 +195,7 @@ describe("the conclusion", () => {
   });
 
   it("ignores insignificant differences, and a lack of quorum that no client noticed", () => {
-    expect(conclude(runsOf(MODES.slice(1), [{ clientWriteP50: 51, unavailable: seconds(3) }]))).toEqual([
+    expect(conclude(runsOf(MODES.slice(1), [{ clientWriteP50: 51, unavailableTime: seconds(3) }]))).toEqual([
       "No mode is measurably better than another in this period.",
     ]);
   });

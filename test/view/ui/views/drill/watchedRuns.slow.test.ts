@@ -86,7 +86,7 @@ function watchFailure(setup: ClusterSetup, failure: FailureId) {
 }
 
 const listDistinct = (texts: readonly (string | undefined)[]) => texts.filter((one, at) => one !== texts[at - 1]);
-const listButtons = (screens: readonly Screen[]) => listDistinct(screens.map(({ story }) => story.step?.label));
+const listButtons = (screens: readonly Screen[]) => listDistinct(screens.map(({ story }) => story.button?.label));
 
 function listBarLabels({ state }: Screen): readonly string[] {
   const { overall } = buildOutageBars(selectVisibleOutages(state), state.clients.length);
@@ -120,7 +120,7 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
       const faultAt = result.moments[0]?.at ?? 0;
       for (const [index, { state, story }] of screens.entries()) {
         const { virtualNow: now, requests, clients } = state;
-        const context = `${now}: ${story.sentence} ${story.reason}`;
+        const context = `${now}: ${story.headline} ${story.reason}`;
         const isMostFailing = 2 * (requests?.writes.failingClients.length ?? 0) > clients.length;
         const isLeaderIsolated =
           failure === "leader-isolated" &&
@@ -129,12 +129,12 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
           state.config?.cluster.mode !== "leaderless";
         const isIsolatedLeading =
           isLeaderIsolated && (state.sharded !== undefined || state.replicas[0]?.role === "leader");
-        if (isMostFailing || isIsolatedLeading) expect(story.sentence, context).not.toMatch(CLAIMS_AVAILABILITY);
+        if (isMostFailing || isIsolatedLeading) expect(story.headline, context).not.toMatch(CLAIMS_AVAILABILITY);
         if (now < result.endsAt && selectLossFigures(state).atRisk > 0)
-          expect(story.sentence, context).not.toMatch(/(was|were) lost/);
-        expect(story.sentence.length, context).toBeLessThanOrEqual(60);
-        expect(story.step?.label.length, context).toBeLessThanOrEqual(28);
-        expect(story.step?.action.kind, context).toBe(now < result.endsAt ? "seek" : "showDrill");
+          expect(story.headline, context).not.toMatch(/(was|were) lost/);
+        expect(story.headline.length, context).toBeLessThanOrEqual(60);
+        expect(story.button?.label.length, context).toBeLessThanOrEqual(28);
+        expect(story.button?.action.kind, context).toBe(now < result.endsAt ? "seek" : "showDrill");
 
         // Writes that the next frame counts as lost must not have been green, if they were acknowledged by now.
         const shown = Math.max(countLostWrites(state).total, selectLossFigures(state).atRisk);
@@ -177,7 +177,7 @@ it("tells the story of Patroni's isolated leader", () => {
       "Return to the table",
     ]
   `);
-  expect(listDistinct(screens.map(({ story }) => story.sentence))).toContain(
+  expect(listDistinct(screens.map(({ story }) => story.headline))).toContain(
     "Only c1 can write, and its writes are at risk.",
   );
   expect(screens.map(({ story }) => story.reason)).toContainEqual(
@@ -189,7 +189,7 @@ it("tells the story of Patroni's isolated leader", () => {
 
 it("names the shard whose leader is isolated", () => {
   const { screens } = assertDefined(watchFailure(SHARDED_REDIS, "leader-isolated")[0], "a run");
-  expect(screens.map(({ story }) => story.sentence)).toContain(
+  expect(screens.map(({ story }) => story.headline)).toContain(
     "Only c1 can write to shard A, and its writes are at risk.",
   );
   // The client stays stuck until the repair, so no earlier moment may announce the end of its wait.
@@ -213,7 +213,7 @@ it.each([
   const screens = watch(scenario, result);
   const listTimes = (text: string): readonly Micros[] =>
     screens
-      .filter(({ state, story }) => withDrillResult(story, { ...state, isPlaying: false }).sentence.includes(text))
+      .filter(({ state, story }) => withDrillResult(story, { ...state, isPlaying: false }).headline.includes(text))
       .map(({ state }) => state.virtualNow);
   expect(screens[0]?.state.virtualNow).toBeGreaterThanOrEqual(faultAt - millis(5_000));
   expect(listTimes("gives a wrong answer")).toEqual(example === undefined ? [] : [example.at]);
@@ -250,7 +250,7 @@ it("returns to the ordinary story and timeline once the user has changed the run
 it("blames the only voter in just the run in which that voter fails", () => {
   const setup: ClusterSetup = { cluster: { preset: "weaviate", settings: { nodes: 3, RAFT_BOOTSTRAP_EXPECT: 1 } } };
   const blames = watchFailure(setup, "leader-crash").map(({ screens }) =>
-    screens.some(({ story }) => /^Writes are refused: the metadata needs m\d/.test(story.sentence)),
+    screens.some(({ story }) => /^Writes are refused: the metadata needs m\d/.test(story.headline)),
   );
   expect(blames).toEqual([false, true]);
 });

@@ -83,8 +83,8 @@ it.each<[string, ClusterSetup, FailureId, Partial<TrialSearches>?]>([
   );
   const product = markResults(comparison, answer).products.find(({ item }) => item.id === wrong.itemId);
   expect(product?.mark).toBe(MARKS[wrong.flaw]);
-  expect(withDrillResult({ sentence: "", reason: "" }, { ...state, comparison })).toMatchObject({
-    sentence: `${wrong.member} gives a wrong answer.`,
+  expect(withDrillResult({ headline: "", reason: "" }, { ...state, comparison })).toMatchObject({
+    headline: `${wrong.member} gives a wrong answer.`,
     reason: expect.stringContaining(`“${product?.item.payload.name}”`),
   });
   expect((await session.inputs()).inputs).toEqual(inputs);
@@ -117,6 +117,6 @@ it("says when the replicas agree again", async () => {
     result.moments.find(({ label }) => label === "Next: the replicas agree"),
     "the agreement",
   );
-  const story = withDrillResult({ sentence: "", reason: "" }, { ...page.store.getState(), virtualNow: moment.at });
-  expect(story.sentence).toBe("The replicas agree again.");
+  const story = withDrillResult({ headline: "", reason: "" }, { ...page.store.getState(), virtualNow: moment.at });
+  expect(story.headline).toBe("The replicas agree again.");
 });

@@ -25,7 +25,7 @@ it.each([
   [{ mode: "sync", controller: {} }, 30, 24],
 ])("gives %j a capacity of %i, and a load of %i that it can carry", async (cluster, capacity, requests) => {
   const page = await open(cluster);
-  expect(narrateOverload(await page.session.query("load"), []).sentence).toBe("This cluster has no capacity limit.");
+  expect(narrateOverload(await page.session.query("load"), []).headline).toBe("This cluster has no capacity limit.");
   await restartUnderHeavyLoad(page);
   await page.session.pause();
   await page.session.seek(seconds(8));
@@ -39,7 +39,7 @@ it.each([
 it("does not call a paused replica down, or speak of lost capacity without a limit", async () => {
   const paused = [replicaId(2)];
   expect(narrateOverload(await (await open({})).session.query("load"), paused, paused)).toMatchObject({
-    sentence: "r2 is paused.",
+    headline: "r2 is paused.",
     reason: expect.stringContaining("takes no time"),
   });
 });

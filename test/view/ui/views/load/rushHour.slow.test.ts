@@ -48,7 +48,7 @@ async function openWithOutage(until: number) {
 it("narrates each cure, and the past after seeking", async () => {
   const { page, storyAt, apply } = await openWithOutage(15.5);
   const storm = await storyAt(25);
-  expect(storm.sentence).toBe("r3 is back, but most searches fail.");
+  expect(storm.headline).toBe("r3 is back, but most searches fail.");
   expect(describeLoadChart((await page.session.query("load")).samples)).toContain(
     "At 25 s: attempts 48, capacity 30, goodput 0. r3 down from 5 s to 15 s.",
   );
@@ -62,11 +62,11 @@ it("narrates each cure, and the past after seeking", async () => {
     retryBudget: 0.1,
   });
   await apply("Queue timeout");
-  expect((await storyAt(43)).sentence).toBe("r3 is back, and searches succeed.");
+  expect((await storyAt(43)).headline).toBe("r3 is back, and searches succeed.");
   expect(describeLoadChart((await page.session.query("load")).samples)).toContain(
     "The retry budget was on from 31 s to 43 s. The queue timeout was on from 38 s to 43 s.",
   );
-  expect((await storyAt(14)).sentence).toBe("r3 is down, and searches are failing.");
+  expect((await storyAt(14)).headline).toBe("r3 is down, and searches are failing.");
   for (const second of [1, 2, 3, 4]) expect((await storyAt(second)).phase).toBe("calm");
   expect((await storyAt(0)).phase).toBe("idle");
 });

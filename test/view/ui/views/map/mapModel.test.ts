@@ -128,7 +128,7 @@ describe("MapModel", () => {
       }),
     );
     expect(placed(3)).toEqual(model.coordinatesOf(Float32Array.of(0, -1)));
-    expect(model.positions.get("item-3")).toBe(3);
+    expect(model.indexById.get("item-3")).toBe(3);
     expect(model.rowOf(0)).toEqual(Float32Array.of(1, 0));
   });
 
@@ -177,7 +177,7 @@ describe("MapModel", () => {
       makeUpdate({ epoch: 2, size: 1, news: { 0: [0, 1] }, truth: ["true"], first: ["held"], second: ["held"] }),
     );
     expect(model.isLaidOut).toBe(false);
-    expect([...model.positions]).toEqual([["item-0", 0]]);
+    expect([...model.indexById]).toEqual([["item-0", 0]]);
   });
 
   it("has different cache keys for different runs with equal revision counts", () => {

@@ -96,7 +96,7 @@ it("draws the path, the links and the results of each replica's own search", asy
 
         const stops = idsOf(marksOf(side, "start", "stop", "deleted"));
         expect([stops[0], stops.at(-1)]).toEqual([steps[0]?.id, neighbours[0]?.id]);
-        const links = steps.flatMap(({ id, checked }) => checked.map((to) => [id, to.id]));
+        const links = steps.flatMap(({ id, scoredNodes }) => scoredNodes.map((to) => [id, to.id]));
         for (const hop of pairs(stops)) expect(links).toContainEqual(hop);
         expect(side.querySelectorAll(".target-hop")).toHaveLength(stops.length - 1);
         expect(side.querySelector(".target-link")?.getAttribute("d")?.match(/M/g)).toHaveLength(links.length);

@@ -2,13 +2,13 @@
 import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
-import { useView } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
+import { useViewState } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { DiagramFrame } from "../../../../../src/view/ui/views/parts/diagramFrame/DiagramFrame.tsx";
 import { lessonNamed } from "../../../../support/lessonStops.ts";
 import { renderPart } from "../../../../support/renderPart.tsx";
 
 function OpenDiagram() {
-  const isOpen = useView(({ view }) => view === "history");
+  const isOpen = useViewState(({ view }) => view === "history");
   return isOpen ? (
     <DiagramFrame name="Diagram" title="Diagram">
       Bars

@@ -26,7 +26,7 @@ async function open() {
         <DiagramFrame name="Diagram" title="Diagram">
           <p>{problem ?? answer}</p>
         </DiagramFrame>
-        <DiagramStory sentence={answer} reason="" />
+        <DiagramStory headline={answer} reason="" />
       </>
     );
   }
@@ -59,7 +59,7 @@ describe("a diagram", () => {
     expect(diagram()).toHaveAttribute("data-outdated");
     expect(diagram()).toHaveTextContent(UPDATING_TEXT);
     expect(story().textContent).toBe(UPDATING_TEXT);
-    expect(store.getState().shownStory?.sentence).toBe(UPDATING_TEXT);
+    expect(store.getState().shownStory?.headline).toBe(UPDATING_TEXT);
     await answer("early");
     expect(diagram()).not.toHaveAttribute("data-outdated");
     expect(story()).toHaveTextContent("early");

@@ -6,7 +6,7 @@ import { buildFeedRows, type FeedRow, getRowBounds, sliceRowsAround } from "../.
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { formatCount } from "../../../../store/format.ts";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useNarrationContext } from "../../../shared/hooks/narrationContext.ts";
 import { ElectionsRow } from "./ElectionsRow.tsx";
 import { EventRow } from "./EventRow.tsx";
@@ -26,7 +26,7 @@ function Omitted({ count, side }: { readonly count: number; readonly side: "olde
 
 /** The line that marks the playhead among the events, while it is before the end of the run. */
 function PlayheadMarker() {
-  const clock = useView((state) => formatClock(state.virtualNow));
+  const clock = useViewState((state) => formatClock(state.virtualNow));
   return (
     <li className="event-now inverts rounded strong small pad-y-1 pad-x-2" data-chosen="">
       You are here, at {clock}
@@ -36,7 +36,7 @@ function PlayheadMarker() {
 
 /** Sequence number of the last event before the playhead; undefined while the playhead is at the end of the run. */
 function useSequenceAtPlayhead(): number | undefined {
-  return useView(({ virtualNow, extent }) => (virtualNow < extent.end ? extent.lastSequence : undefined));
+  return useViewState(({ virtualNow, extent }) => (virtualNow < extent.end ? extent.lastSequence : undefined));
 }
 
 interface RowProps {
@@ -65,8 +65,8 @@ interface RowsProps {
 function Rows({ rows, sequence }: RowsProps) {
   const list = useRef<HTMLOListElement>(null);
   const context = useNarrationContext();
-  const now = useView((state) => state.virtualNow);
-  const isPlaying = useView((state) => state.isPlaying);
+  const now = useViewState((state) => state.virtualNow);
+  const isPlaying = useViewState((state) => state.isPlaying);
   useScrollToPlayhead(list, { now, isPlaying, isRewound: sequence !== undefined });
   const isLater = (row: FeedRow) => getRowBounds(row).last.sequence > (sequence ?? Number.POSITIVE_INFINITY);
   const firstPast = rows.findIndex((row) => !isLater(row));
@@ -84,14 +84,14 @@ function Rows({ rows, sequence }: RowsProps) {
 }
 
 export default function EventsPanel() {
-  const feed = useView((state) => state.feed);
-  const feedOmitted = useView((state) => state.feedOmitted);
+  const feed = useViewState((state) => state.eventFeed);
+  const feedOmitted = useViewState((state) => state.droppedEventCount);
   const { store } = useServices();
-  const { firstFault } = useView(selectClusterKindText);
+  const { firstFault } = useViewState(selectClusterKindText);
   const lastEventSequence = useSequenceAtPlayhead();
-  const showsRoutineEvents = useView((state) => state.showsRoutineEvents);
+  const showsRoutineEvents = useViewState((state) => state.showsRoutineEvents);
   const showRoutine = (isShown: boolean) => store.getState().showRoutineEvents(isShown);
-  const lacksElections = useView((state) => state.lacksElections);
+  const lacksElections = useViewState((state) => state.lacksElections);
   const events = showsRoutineEvents ? feed : feed.filter((event) => getEventImportance(event) !== "routine");
   const rows = buildFeedRows(events, { lastEventSequence, lacksElections });
   const { visibleRows, older, newer } = sliceRowsAround(rows, lastEventSequence, MAX_VISIBLE_ROWS);

@@ -3,7 +3,7 @@ import { isAtRisk, type NarrationContext } from "../../../../narration/events/ev
 import { describeFeedRow, type FeedRow, getRowEvents } from "../../../../narration/events/feedRows.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { EventLine, LossIcon } from "./EventRow.tsx";
 
 interface WritesRowProps {
@@ -13,7 +13,7 @@ interface WritesRowProps {
 }
 
 export function WritesRow({ row, context, isAfterPlayhead }: WritesRowProps) {
-  const openDialog = useView((state) => state.openDialog);
+  const openDialog = useViewState((state) => state.openDialog);
   const [first] = getRowEvents(row);
   const text = describeFeedRow(row, context);
   const isWarning = isAtRisk(first, context);

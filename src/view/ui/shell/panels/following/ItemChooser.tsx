@@ -7,7 +7,7 @@ import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { formatTextBody } from "../../../../narration/search/importedText.ts";
 import { findLossTimes } from "../../../../narration/writes/lossTimes.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import type { ItemList } from "./useItems.ts";
 
 interface ItemChooserProps {
@@ -27,10 +27,10 @@ function describeContent({ latest }: FollowedItem): string {
 
 export function ItemChooser({ label, item, list, problemId }: ItemChooserProps): ReactNode {
   const { store } = useServices();
-  const chosenId = useView((state) => state.chosenItem ?? "");
-  const dataset = useView(selectDataset);
-  const receipts = useView((state) => state.receipts);
-  const losses = useView(useShallow(findLossTimes));
+  const chosenId = useViewState((state) => state.chosenItem ?? "");
+  const dataset = useViewState(selectDataset);
+  const receipts = useViewState((state) => state.receipts);
+  const losses = useViewState(useShallow(findLossTimes));
   const payload = item?.latest?.payload;
   const names = new Map(list.items.map((entry) => [entry.id, entry.payload.name]));
   // The list lacks deleted and unacknowledged items.

@@ -11,7 +11,7 @@ import { sendItemRequest } from "../../../../controllers/following/itemRequests.
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { embedImportedText, selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { ItemFields } from "./ItemFields.tsx";
 import { listReservedIds } from "./importedItems.ts";
 import {
@@ -44,8 +44,8 @@ async function findFreeId(session: ClusterSession): Promise<string> {
 
 export function ItemForm({ title, kind, item, items, client, onClose }: ItemFormProps): ReactNode {
   const services = useServices();
-  const dataset = useView(selectDataset);
-  const embedding = useView((state) => state.config?.workload.embedding);
+  const dataset = useViewState(selectDataset);
+  const embedding = useViewState((state) => state.config?.workload.embedding);
   const embedsText = findTextEmbedder(dataset) !== undefined;
   const initial = item?.latest === undefined ? EMPTY_FIELDS : suggestRewrite(item.latest.payload);
   const [fields, setFields] = useState(initial);

@@ -13,17 +13,17 @@ import {
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { selectEventsAtRisk } from "../../../../store/timeline/timelineMarks.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 function ReceiptDetails({ receipt }: { readonly receipt: Receipt }): ReactNode {
-  const replication = useView(({ replicas }) => describeReceiptReplication(receipt, replicas));
-  const outcome = describeReceiptOutcome(receipt, getReceiptState(receipt, useView(selectEventsAtRisk)));
+  const replication = useViewState(({ replicas }) => describeReceiptReplication(receipt, replicas));
+  const outcome = describeReceiptOutcome(receipt, getReceiptState(receipt, useViewState(selectEventsAtRisk)));
   return <p className="note">{[outcome, describeReceiptEntry(receipt), replication].filter(Boolean).join(" · ")}</p>;
 }
 
 function RetryOffer({ receipt: { requestId, predatesRestore } }: { readonly receipt: Receipt }): ReactNode {
   const services = useServices();
-  const { retry } = useView(selectClusterKindText);
+  const { retry } = useViewState(selectClusterKindText);
   if (predatesRestore)
     return (
       <p className="note">The cluster has been restored since, so this write cannot be retried. Send a new write.</p>
@@ -44,7 +44,7 @@ interface OperationRowProps {
 }
 
 function OperationRow({ operation, replicaCount }: OperationRowProps): ReactNode {
-  const receipt = useView(({ receipts }) =>
+  const receipt = useViewState(({ receipts }) =>
     operation.kind === "write" ? receipts.find(({ requestId }) => requestId === operation.requestId) : undefined,
   );
   const { text, tone } = describeEnding(operation, replicaCount);

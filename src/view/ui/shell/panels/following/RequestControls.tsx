@@ -3,7 +3,7 @@ import { type ReactNode, useId, useState } from "react";
 import type { ClientId } from "../../../../../base/ids.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { sendItemRequest } from "../../../../controllers/following/itemRequests.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { createPriceChange, suggestPrice } from "../../../../store/following/priceChange.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
@@ -74,7 +74,7 @@ export function RequestControls({ item, client, hasPrice }: RequestProps & { rea
   const services = useServices();
   const replicas = useReplicaIds();
   const [source, setSource] = useState(BY_READ_POLICY);
-  const to = replicas.find((replica) => shownName(replica) === source);
+  const to = replicas.find((replica) => displayName(replica) === source);
   const sendRead = (): void => {
     if (item !== undefined) void sendItemRequest(services, { kind: "read", client, id: item.id, ...(to && { to }) });
   };
@@ -87,7 +87,7 @@ export function RequestControls({ item, client, hasPrice }: RequestProps & { rea
           isInline
           label="Read from"
           value={to === undefined ? BY_READ_POLICY : source}
-          choices={[BY_READ_POLICY, ...replicas.map(shownName)]}
+          choices={[BY_READ_POLICY, ...replicas.map(displayName)]}
           onChoose={setSource}
         />
       </div>

@@ -7,7 +7,7 @@ import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
 import { hasTraffic } from "../../../../store/traffic.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 function RepairSwitches({ settings }: { readonly settings: LeaderlessConfig }): ReactNode {
   const services = useServices();
@@ -33,7 +33,7 @@ function RepairSwitches({ settings }: { readonly settings: LeaderlessConfig }): 
 }
 
 export function RunSwitches(): ReactNode {
-  const config = useView((state) => state.config);
+  const config = useViewState((state) => state.config);
   const { perform } = useAction("traffic");
   if (config === undefined) return null;
   return (

@@ -8,7 +8,7 @@ import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.t
 import { RowFinder } from "../../../files/importVectors/RowFinder.tsx";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { StepControls } from "../../../views/parts/stepping/StepControls.tsx";
 import { ClientChooser } from "./ClientChooser.tsx";
 import { ItemChooser } from "./ItemChooser.tsx";
@@ -37,8 +37,8 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
   const services = useServices();
   const { kind, noun, rewrite, create } = ITEM_KINDS[isImportedDataset(dataset) ? "imported" : dataset];
   const item = useChosenItem();
-  const id = useView((state) => state.chosenItem);
-  const client = useView(
+  const id = useViewState((state) => state.chosenItem);
+  const client = useViewState(
     ({ clients, chosenClient }) => (clients.find(({ clientId }) => clientId === chosenClient) ?? clients[0])?.clientId,
   );
   const list = useItems(!isImportedDataset(dataset));
@@ -109,8 +109,8 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
 }
 
 export default function WritePanel(): ReactNode {
-  const dataset = useView(selectDataset);
-  const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
+  const dataset = useViewState(selectDataset);
+  const isInLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
   if (isInLesson)
     return (
       <p className="write-head pad-y-2">

@@ -1,13 +1,15 @@
 import { useEffect } from "react";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { chooseDefaultItem } from "../../../../controllers/following/itemRequests.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 /** Makes sure that an item is chosen and that its shard is open. Returns the item once a frame describes it. */
 export function useChosenItem(): FollowedItem | undefined {
   const services = useServices();
-  const item = useView(({ followedItem, chosenItem }) => (followedItem?.id === chosenItem ? followedItem : undefined));
-  const runWithoutItem = useView(({ layout, chosenItem, sharded, shard, runId, config }) =>
+  const item = useViewState(({ followedItem, chosenItem }) =>
+    followedItem?.id === chosenItem ? followedItem : undefined,
+  );
+  const runWithoutItem = useViewState(({ layout, chosenItem, sharded, shard, runId, config }) =>
     config && layout.isFollowing && chosenItem === undefined && sharded?.selectedShard === shard ? runId : undefined,
   );
   useEffect(() => {

@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useState } from "react";
 import { errorMessage } from "../../../../../base/formatText.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 export interface ItemList {
   readonly items: readonly Item[];
@@ -13,7 +13,7 @@ export interface ItemList {
 /** The acknowledged items, sorted by name; empty unless `isListed`. `refresh` requests them again. */
 export function useItems(isListed: boolean): ItemList {
   const { session } = useServices();
-  const runId = useView((state) => state.runId);
+  const runId = useViewState((state) => state.runId);
   const [items, setItems] = useState<readonly Item[]>([]);
   const [problem, setProblem] = useState<string>();
   const load = useCallback(async () => {

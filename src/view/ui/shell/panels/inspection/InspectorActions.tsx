@@ -11,7 +11,7 @@ import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { PopupButton, type PopupProps } from "../../../shared/controls/PopupButton.tsx";
 import { PopupMenu } from "../../../shared/controls/PopupMenu.tsx";
-import { type AppServices, useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { MESSAGE_DELAYS, type MessageAction } from "../../../views/cluster/stage/messageMenu.ts";
 import { faultFormEntry, killOrRestartEntry } from "../../../views/cluster/stage/replicaMenu.ts";
 import { timeOutEntry } from "../../../views/cluster/stage/timeOutEntry.ts";
@@ -59,7 +59,7 @@ export function MessageActions({ onDrop }: { readonly onDrop: () => void }): Rea
 
 export function ReplicaActions({ replicaId }: { readonly replicaId: ReplicaId }): ReactNode {
   const services = useServices();
-  const replica = useView(({ replicas }) => replicas.find((candidate) => candidate.replicaId === replicaId));
+  const replica = useViewState(({ replicas }) => replicas.find((candidate) => candidate.replicaId === replicaId));
   if (replica === undefined) return null;
   const state = services.store.getState();
   const entries = [

@@ -6,7 +6,7 @@ import { createInspectionReader } from "../../../../controllers/inspection/inspe
 import { describeMessage, type MessageText } from "../../../../narration/inspection/messageText.ts";
 import { describeReplica, type ReplicaText } from "../../../../narration/inspection/replicaText.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../shared/hooks/useRunQuery.ts";
 import { StepControls } from "../../../views/parts/stepping/StepControls.tsx";
 import { Facts } from "./Facts.tsx";
@@ -44,13 +44,13 @@ function ReplicaDetails({ text: { facts, tables } }: { readonly text: ReplicaTex
 }
 
 export default function InspectorPanel({ target }: { readonly target: InspectionTarget }): ReactNode {
-  const history = useView(({ runId, extent }) => `${runId} ${extent.branch}`);
+  const history = useViewState(({ runId, extent }) => `${runId} ${extent.branch}`);
   const query = useMemo(() => {
     const readTarget = createInspectionReader(target);
     return async (session: ClusterSession) => ({ history, shown: target, inspection: await readTarget(session) });
   }, [target, history]);
   const { answer, problem } = useRunQuery(query, { keepsPrevious: true });
-  const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
+  const isInLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
   const heading = useRef<HTMLHeadingElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const shown = answer?.shown;

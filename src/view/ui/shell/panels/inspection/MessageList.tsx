@@ -1,7 +1,7 @@
 /** The messages in flight, as buttons that inspect them. */
 import { type ReactNode, useCallback, useSyncExternalStore } from "react";
 import { openInspector } from "../../../../controllers/inspection/inspector.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { sortByInterest } from "../../../../narration/inspection/messagePriority.ts";
 import { labelMessage } from "../../../../narration/inspection/messageText.ts";
 import { identifyMessage } from "../../../../store/inspection/inspectorPanel.ts";
@@ -31,7 +31,7 @@ export function MessageList(): ReactNode {
               className="link-button tap-target"
               onClick={() => openInspector(services, identifyMessage(flight))}
             >
-              {shownName(flight.from)} → {shownName(flight.to)}: {flight.summary && labelMessage(flight.summary)}
+              {displayName(flight.from)} → {displayName(flight.to)}: {flight.summary && labelMessage(flight.summary)}
             </button>
           </li>
         ))}

@@ -2,16 +2,16 @@ import type { ReactNode } from "react";
 import type { Version } from "../../../../../model/protocol/item.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { stableTermHues } from "../../../drawing/figures/termHues.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 
 /** A protocol mark: the write that will correct a result, as a square in its colour on the stage. */
 export function AwaitedWrite({ version: { stamp, term } }: { readonly version: Version }): ReactNode {
-  const hue = useView(({ config, lanes }) =>
+  const hue = useViewState(({ config, lanes }) =>
     stamp === undefined || config === undefined
       ? stableTermHues(lanes.leaderships)(term)
       : coordinatorHue(stamp.coordinator, config.cluster),
   );
-  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
+  const showsProtocolMarks = useViewState((state) => state.showsProtocolMarks);
   if (!showsProtocolMarks) return null;
   return (
     <span

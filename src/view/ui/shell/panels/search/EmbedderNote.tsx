@@ -7,7 +7,7 @@ import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { buildSearchTable } from "../../../../store/search/searchTable.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 
 function describeModel({ query, search }: ViewState): string {
   const { label } = EMBEDDERS.minilm;
@@ -19,8 +19,8 @@ function describeModel({ query, search }: ViewState): string {
 
 /** A vector search returns its nearest items even if they have nothing in common with the query. */
 function WordMatch(): ReactNode {
-  const comparison = useView((state) => state.comparison);
-  const words = weighWords([{ text: useView((state) => state.answeredQuery.text), weight: 1 }]);
+  const comparison = useViewState((state) => state.comparison);
+  const words = weighWords([{ text: useViewState((state) => state.answeredQuery.text), weight: 1 }]);
   const rows = comparison === undefined || words.length === 0 ? [] : buildSearchTable(comparison).rows;
   const resultWords = new Set(
     rows.flatMap(({ item: { payload } }) => (payload.kind === "row" ? tokenize(payload.text) : [])),
@@ -30,9 +30,9 @@ function WordMatch(): ReactNode {
 }
 
 export function EmbedderNote(): ReactNode {
-  const dataset = useView(selectDataset);
-  const model = useView(describeModel);
-  const openDialog = useView((state) => state.openDialog);
+  const dataset = useViewState(selectDataset);
+  const model = useViewState(describeModel);
+  const openDialog = useViewState((state) => state.openDialog);
   const embedder = findTextEmbedder(dataset);
   if (embedder === undefined || !isImportedDataset(dataset)) return null;
   if (embedder === "minilm") return <p className="search-embedder note">{model}</p>;

@@ -2,14 +2,14 @@
 import { type ReactNode, useCallback } from "react";
 import type { ClusterSession } from "../../../../../model/protocol/session.ts";
 import { describeRanks } from "../../../../narration/following/rankText.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../shared/hooks/useRunQuery.ts";
 import { MAX_SEARCH_K } from "./SearchControls.tsx";
 
 const POLL_INTERVAL_MS = 500;
 
 export function FollowedTag({ id }: { readonly id: string }): ReactNode {
-  const isFollowed = useView(({ layout, chosenItem }) => layout.isFollowing && chosenItem === id);
+  const isFollowed = useViewState(({ layout, chosenItem }) => layout.isFollowing && chosenItem === id);
   return isFollowed ? (
     <>
       {" "}
@@ -20,13 +20,13 @@ export function FollowedTag({ id }: { readonly id: string }): ReactNode {
 
 /** The item's rank on each replica, even where it has dropped out of the results. */
 export function FollowedRanks(): ReactNode {
-  const id = useView(({ followedItem }) => followedItem?.id);
-  const name = useView(({ followedItem }) => followedItem?.latest?.payload.name);
-  const comparison = useView((state) => state.comparison);
+  const id = useViewState(({ followedItem }) => followedItem?.id);
+  const name = useViewState(({ followedItem }) => followedItem?.latest?.payload.name);
+  const comparison = useViewState((state) => state.comparison);
   const hasDroppedOut = comparison?.answers.some(
     ({ alive, neighbours }) => alive && neighbours.every((neighbour) => neighbour.id !== id),
   );
-  const query = useView(({ answeredQuery }) => (hasDroppedOut ? answeredQuery.vector : undefined));
+  const query = useViewState(({ answeredQuery }) => (hasDroppedOut ? answeredQuery.vector : undefined));
   const { answer: longer } = useRunQuery(
     useCallback(async (session: ClusterSession) => query && session.query("search", query, MAX_SEARCH_K), [query]),
     { intervalMs: POLL_INTERVAL_MS },

@@ -8,9 +8,9 @@ import { indexSettingsOf } from "../../../../../model/protocol/config/effectiveC
 import type { SearchPath } from "../../../../../model/protocol/search/indexReports.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { type LayerMark, layoutHnswDiagram } from "../../../../layout/search/hnswDiagram.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
 
 /** Width of the picture, in units of the SVG. */
@@ -27,7 +27,7 @@ const LOADING: PathState = { kind: "loading" };
 /** Fetches the query's path through a replica's index. The previous path stays visible while loading. */
 function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison): PathState {
   const { session } = useServices();
-  const vector = useView((state) => state.answeredQuery.vector);
+  const vector = useViewState((state) => state.answeredQuery.vector);
   const [result, setResult] = useState<{ readonly replicaId: ReplicaId; readonly answer: PathState }>();
   useEffect(() => {
     let isCancelled = false;
@@ -95,11 +95,11 @@ function describeState(name: string, pathState: Exclude<PathState, { kind: "path
 }
 
 export default function HnswSearchPath({ comparison }: { readonly comparison: SearchComparison }) {
-  const cluster = useView((state) => state.config?.cluster);
+  const cluster = useViewState((state) => state.config?.cluster);
   const replicaIds = useReplicaIds();
   const indexedIds = cluster === undefined ? [] : replicaIds.filter((id) => indexSettingsOf(cluster, id) !== undefined);
   const [chosenName, setChosenName] = useState<string>();
-  const chosenId = indexedIds.find((id) => shownName(id) === chosenName) ?? indexedIds[0];
+  const chosenId = indexedIds.find((id) => displayName(id) === chosenName) ?? indexedIds[0];
   const pathState = usePath(chosenId, comparison);
   const isAlive = comparison.answers.find((answer) => answer.replicaId === chosenId)?.alive !== false;
   if (chosenId === undefined) return null;
@@ -108,12 +108,12 @@ export default function HnswSearchPath({ comparison }: { readonly comparison: Se
       <SelectField
         label="Index of replica"
         isInline
-        value={shownName(chosenId)}
-        choices={indexedIds.map(shownName)}
+        value={displayName(chosenId)}
+        choices={indexedIds.map(displayName)}
         onChoose={setChosenName}
       />
       {pathState.kind !== "path" ? (
-        <p className="note">{describeState(shownName(chosenId), pathState, isAlive)}</p>
+        <p className="note">{describeState(displayName(chosenId), pathState, isAlive)}</p>
       ) : (
         <>
           <LayerDiagram path={pathState.path} />

@@ -8,16 +8,16 @@ import { type MergedAnswer, shardName } from "../../../../../model/protocol/shar
 import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { describeMissingResult, describeWrongResult } from "../../../../narration/shards/shardedSearchText.ts";
-import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
+import { areErrorMarksHidden } from "../../../../store/search/searchPanel.ts";
 import type { LossMark } from "../../../../store/search/searchTable.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { NoResults, ResultRow } from "./ResultRow.tsx";
 
 interface MergedResultsProps {
   readonly answer: MergedAnswer;
   /** Without them, the rows have no prices and cannot be opened. */
   readonly items: MergedItems | undefined;
-  readonly losses?: ReadonlyMap<string, LossMark> | undefined;
+  readonly lossMarks?: ReadonlyMap<string, LossMark> | undefined;
 }
 
 interface Row {
@@ -48,9 +48,9 @@ function listRows({ answer, items }: MergedResultsProps): readonly Row[] {
 
 export function MergedResults(props: MergedResultsProps): ReactNode {
   const services = useServices();
-  const dataset = useView(selectDataset);
-  const hidesMarks = useView(areResultMarksHidden);
-  const rows = listRows(props).filter(({ shard }) => shard !== undefined || !hidesMarks);
+  const dataset = useViewState(selectDataset);
+  const hidesErrorMarks = useViewState(areErrorMarksHidden);
+  const rows = listRows(props).filter(({ shard }) => shard !== undefined || !hidesErrorMarks);
   if (rows.length === 0) return <NoResults>No results.</NoResults>;
   return (
     <ol className="results column" aria-label="Results">
@@ -61,20 +61,20 @@ export function MergedResults(props: MergedResultsProps): ReactNode {
           name={item?.payload.name ?? itemNames(dataset).get(id) ?? id}
           payload={item?.payload ?? initialItemPayload(dataset, id)}
           score={score}
-          isWrong={fault !== undefined && !hidesMarks}
+          isWrong={fault !== undefined && !hidesErrorMarks}
           isAbsent={shard === undefined}
           value={item && shard !== undefined && formatProductValue(item.payload)}
           note={
             <>
               {shard === undefined ? null : <span className="muted">shard {shardName(shard)} </span>}
-              {fault === undefined || hidesMarks ? null : props.losses?.get(id) === "lost" ? (
+              {fault === undefined || hidesErrorMarks ? null : props.lossMarks?.get(id) === "lost" ? (
                 <span className="lost strong">write lost</span>
               ) : (
-                <span className="stale-value">{props.losses?.has(id) ? "write at risk" : fault}</span>
+                <span className="stale-value">{props.lossMarks?.has(id) ? "write at risk" : fault}</span>
               )}
             </>
           }
-          onPress={item === undefined || hidesMarks ? undefined : () => services.store.getState().openResult(item)}
+          onPress={item === undefined || hidesErrorMarks ? undefined : () => services.store.getState().openResult(item)}
         />
       ))}
     </ol>

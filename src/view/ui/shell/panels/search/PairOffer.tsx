@@ -7,7 +7,7 @@ import type { ReplicaPair, SearchComparison } from "../../../../../model/protoco
 import { formatNames } from "../../../../store/format.ts";
 import { findDisagreeingReplicas } from "../../../../store/search/searchPair.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 /**
  * Under a steady load of writes, answers differ only briefly. The offer therefore stays until the query, the run or
@@ -15,7 +15,7 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
  */
 export function PairOffer({ comparison }: { readonly comparison: SearchComparison }): ReactNode {
   const { store } = useServices();
-  const subject = useView(useShallow(({ query, runId, shard }) => [query.vector, runId, shard]));
+  const subject = useViewState(useShallow(({ query, runId, shard }) => [query.vector, runId, shard]));
   const [last, setLast] = useState<{
     readonly comparison: SearchComparison;
     readonly subject: typeof subject;

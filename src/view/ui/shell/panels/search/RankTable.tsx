@@ -6,7 +6,7 @@
 import type { WhyQuestion } from "../../../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../../../model/protocol/events/events.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import {
   buildSearchTable,
@@ -23,7 +23,7 @@ import { findWhyQuestion } from "../../../../store/search/searchWhy.ts";
 import { Swatch } from "../../../drawing/productImages/Swatch.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import {
   MARK_NAMES,
   MarkBox,
@@ -60,7 +60,10 @@ function Mark({ cell, whyQuestion }: CellProps) {
   if (whyQuestion === undefined) return box;
   const item = cell.rank === undefined ? "The item" : `Rank ${cell.rank}`;
   return (
-    <WhyButton question={whyQuestion} eventText={`${item} is ${MARK_NAMES[cell.mark]} on ${shownName(cell.replicaId)}`}>
+    <WhyButton
+      question={whyQuestion}
+      eventText={`${item} is ${MARK_NAMES[cell.mark]} on ${displayName(cell.replicaId)}`}
+    >
       {box}
     </WhyButton>
   );
@@ -122,7 +125,7 @@ interface RowProps {
 
 function Row({ row, isStacked, comparison }: RowProps) {
   const highlightProps = useItemHighlight(row.item.id);
-  const feed = useView((state) => (row.cells.some(({ mark }) => isLossMark(mark)) ? state.feed : NO_FEED));
+  const feed = useViewState((state) => (row.cells.some(({ mark }) => isLossMark(mark)) ? state.eventFeed : NO_FEED));
   const cells = row.cells.map((cell) => (
     <Cell
       key={cell.replicaId}
@@ -177,7 +180,7 @@ function Head({ columns, total, isNarrow }: HeadProps) {
         </th>
         {columns.map(({ replicaId, alive }) => (
           <th key={replicaId} className="search-cell strong text-centre" scope="col">
-            {alive ? shownName(replicaId) : <s>{shownName(replicaId)}</s>}
+            {alive ? displayName(replicaId) : <s>{displayName(replicaId)}</s>}
             {alive ? null : <span className="sr-only"> down</span>}
           </th>
         ))}
@@ -208,7 +211,7 @@ function Differences({ columns }: { readonly columns: readonly SearchColumn[] })
     <ul className="search-differences row wrap small faint" aria-label="Differences">
       {columns.map((column) => (
         <li key={column.replicaId} className={isAnswerWrong(column) ? "text-main" : undefined}>
-          <b>{shownName(column.replicaId)}</b>: {summarizeSearchFaults(column)}
+          <b>{displayName(column.replicaId)}</b>: {summarizeSearchFaults(column)}
         </li>
       ))}
     </ul>
@@ -221,7 +224,7 @@ interface RankTableProps {
 }
 
 export function RankTable({ comparison, similarity }: RankTableProps) {
-  const showsOnlyDifferences = useView((state) => state.showsOnlyDifferences);
+  const showsOnlyDifferences = useViewState((state) => state.showsOnlyDifferences);
   const table = buildSearchTable(comparison);
   const { columns, extraRows, outOf, marks } = table;
   if (table.rows.length === 0 && extraRows.length === 0) {

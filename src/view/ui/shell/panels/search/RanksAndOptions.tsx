@@ -6,14 +6,14 @@ import type { ClusterConfig } from "../../../../../model/protocol/config/config.
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { showSentSearch } from "../../../../controllers/search/search.ts";
 import { describeSimilarityMetric } from "../../../../controllers/search/searchQueries.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/search/clientSearchText.ts";
 import { describeReadPath } from "../../../../store/search/readPrediction.ts";
 import { selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { Section } from "../../../shared/controls/Section.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
 import { ClientField } from "./ClientField.tsx";
 import { PairOffer } from "./PairOffer.tsx";
@@ -27,8 +27,8 @@ const HnswSearchPath = lazyComponent("The search path", () => import("./HnswSear
 
 function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactNode {
   const services = useServices();
-  const searches = useView((state) => state.searches);
-  const policy = useAnsweringReplica(useView(selectSearchingClient));
+  const searches = useViewState((state) => state.searches);
+  const policy = useAnsweringReplica(useViewState(selectSearchingClient));
   if (policy === undefined) return null;
   return (
     <Section title="Client">
@@ -40,7 +40,7 @@ function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactN
           {searches.map((search) => (
             <li key={search.requestId}>
               <LinkButton onPress={() => notifyOnError(services, () => showSentSearch(services, search))}>
-                {shownName(search.clientId)} at {formatClock(search.askedAt)}
+                {displayName(search.clientId)} at {formatClock(search.startedAt)}
               </LinkButton>
               : {describeSearchOutcome(search)} {describeSearchQuality(search)}
             </li>
@@ -52,9 +52,9 @@ function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactN
 }
 
 export default function RanksAndOptions(): ReactNode {
-  const comparison = useView((state) => state.comparison);
+  const comparison = useViewState((state) => state.comparison);
   const services = useServices();
-  const config = useView((state) => state.config);
+  const config = useViewState((state) => state.config);
   if (comparison === undefined || config === undefined)
     return <ResultSourceCaption label="Preview:">searching…</ResultSourceCaption>;
   return (

@@ -6,26 +6,26 @@ import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.t
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeMergedAnswerQuality } from "../../../../narration/shards/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { SearchCounters } from "./result/SearchStats.tsx";
 
 /** Clicking a search shows its per-shard latencies in the grid. */
 function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
   const { store } = useServices();
-  const { client, askedAt } = answer;
+  const { client, startedAt } = answer;
   const name = capitalize(formatClientName(client));
-  const isShown = useView(({ search: { sent } }) => sent?.clientId === client && sent.at === askedAt);
+  const isShown = useViewState(({ search: { sent } }) => sent?.clientId === client && sent.at === startedAt);
   const worth = describeMergedAnswerQuality(answer);
   const show = () =>
     store
       .getState()
-      .chooseSentSearch(
-        isShown ? undefined : { clientId: client, at: askedAt, label: `${name}, ${formatClock(askedAt)}`, answer },
+      .setSentSearch(
+        isShown ? undefined : { clientId: client, at: startedAt, label: `${name}, ${formatClock(startedAt)}`, answer },
       );
   return (
     <li>
       <button type="button" className="link-button" aria-pressed={isShown} onClick={show}>
-        {name}, {formatClock(askedAt)}
+        {name}, {formatClock(startedAt)}
       </button>{" "}
       <span className={worth === "correct" ? undefined : "warning block"}>{worth}</span>
     </li>
@@ -33,9 +33,9 @@ function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
 }
 
 export default function RecentShardSearches() {
-  const counts = useView(({ sharded }) => sharded?.searchCounts);
-  const answers = useView(({ sharded }) => sharded?.answers);
-  const probeText = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
+  const counts = useViewState(({ sharded }) => sharded?.searchCounts);
+  const answers = useViewState(({ sharded }) => sharded?.answers);
+  const probeText = useViewState(({ sharded }) => describeNprobe(sharded?.config.nprobe));
   if (counts === undefined || answers === undefined) return null;
   const { right, wrong, partial, none } = counts;
   const figures = [
@@ -56,7 +56,7 @@ export default function RecentShardSearches() {
       ) : (
         <ul className="stack">
           {last.map((answer) => (
-            <RecentSearch key={answer.number} answer={answer} />
+            <RecentSearch key={answer.searchNumber} answer={answer} />
           ))}
         </ul>
       )}

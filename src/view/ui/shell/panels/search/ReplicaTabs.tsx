@@ -3,7 +3,7 @@ import { Check } from "lucide-react";
 import { type ReactNode, useMemo } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { type AnswerVerdict, judgeAnswer } from "../../../../narration/search/searchSourceText.ts";
 import { markResults } from "../../../../store/search/markedResults.ts";
 import { moveFocus } from "../../../shared/controls/moveFocus.ts";
@@ -45,7 +45,7 @@ export function ReplicaTabs({
   );
   const tabs = answers.map(({ replicaId, alive, products }) => ({
     replicaId,
-    name: shownName(replicaId),
+    name: displayName(replicaId),
     verdict: hidesMarks ? undefined : alive ? (judge?.(replicaId) ?? judgeAnswer(products)) : DOWN_VERDICT,
   }));
   if (tabs.length > MAX_TABS) {
@@ -57,7 +57,7 @@ export function ReplicaTabs({
       <SelectField
         label="Replica"
         isInline
-        value={selectedId === undefined ? "" : shownName(selectedId)}
+        value={selectedId === undefined ? "" : displayName(selectedId)}
         choices={selectedId === undefined ? [{ value: "", label: "Choose one" }, ...choices] : choices}
         onChoose={(value) => onChoose(tabs.find(({ name }) => name === value)?.replicaId)}
       />

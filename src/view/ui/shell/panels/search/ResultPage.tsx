@@ -5,7 +5,7 @@ import { explainResult } from "../../../../narration/search/resultExplanation.ts
 import { hasOpenQuestion, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import type { ResultStory } from "../../../../store/search/searchPanelState.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { ProductActions } from "./result/ProductActions.tsx";
 import { ProductChooser } from "./result/ProductChooser.tsx";
 import { ProductDetails } from "./result/ProductDetails.tsx";
@@ -19,15 +19,15 @@ import { VectorSource } from "./VectorSource.tsx";
 import "./result/resultPage.css";
 
 /** Offers the story to the headline. The page tells it too, because the headline may have other news or no room. */
-function Explanation({ sentence, reason, isWrong }: ResultStory): ReactNode {
+function Explanation({ headline, reason, isWrong }: ResultStory): ReactNode {
   const { store } = useServices();
   useEffect(() => {
-    store.getState().explainResult({ sentence, reason, isWrong });
+    store.getState().explainResult({ headline, reason, isWrong });
     return () => store.getState().explainResult(undefined);
-  }, [store, sentence, reason, isWrong]);
+  }, [store, headline, reason, isWrong]);
   return (
     <p className="muted">
-      Cosine similarity is 1 for equal vectors, and lower the more their bars differ. {sentence} {reason}
+      Cosine similarity is 1 for equal vectors, and lower the more their bars differ. {headline} {reason}
     </p>
   );
 }
@@ -35,12 +35,12 @@ function Explanation({ sentence, reason, isWrong }: ResultStory): ReactNode {
 export default function ResultPage(): ReactNode {
   const list = useProducts();
   const { product } = list;
-  const isOverview = useView(isShardOverview);
+  const isOverview = useViewState(isShardOverview);
   // The other replicas' vectors could answer a lesson's question.
-  const isAsking = useView((state) => hasOpenQuestion(state) && selectLessonProgress(state)?.step !== "answered");
-  const openItem = useView(({ search }) => search.item);
+  const isAsking = useViewState((state) => hasOpenQuestion(state) && selectLessonProgress(state)?.step !== "answered");
+  const openItem = useViewState(({ search }) => search.item);
   const item = isAsking ? undefined : openItem;
-  const hasFigure = useView(({ query }) => item !== undefined && query.vector !== undefined);
+  const hasFigure = useViewState(({ query }) => item !== undefined && query.vector !== undefined);
   const { answer, problem = list.problem } = useResultVectors(item);
   if (problem !== undefined || product === undefined) return <p className="muted pad-y-2">{problem ?? "Loading…"}</p>;
   const explanation = answer && explainResult(answer.listing, answer.vectors);

@@ -8,7 +8,7 @@ import { formatTextBody } from "../../../../narration/search/importedText.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { FollowedTag } from "./FollowedResult.tsx";
 
 interface ResultRowProps {
@@ -59,7 +59,7 @@ export function ResultRow({
   onPress,
 }: ResultRowProps): ReactNode {
   const Row = onPress === undefined ? "div" : "button";
-  const dataset = useView(selectDataset);
+  const dataset = useViewState(selectDataset);
   const body = payload?.kind === "row" && formatTextBody(payload, current ?? initialItemPayload(dataset, id));
   return (
     <li className="flex border-above" data-wrong={isWrong || isAbsent ? "" : undefined} {...useItemHighlight(id)}>

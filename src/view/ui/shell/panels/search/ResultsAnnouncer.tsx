@@ -3,17 +3,17 @@
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import type { SearchQuery } from "../../../../store/search/searchState.ts";
 import { buildSearchTable, summarizeSearchFaults } from "../../../../store/search/searchTable.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 const MAX_ANNOUNCED_ITEMS = 3;
 
 /** An announcement such as "Results for “warm jacket” at 5.000 s: r1 correct; r3 2 missing." */
 function formatAnnouncement(label: string, comparison: SearchComparison): string {
   const { columns, rows } = buildSearchTable(comparison);
-  const summaries = columns.map((column) => `${shownName(column.replicaId)} ${summarizeSearchFaults(column)}`);
+  const summaries = columns.map((column) => `${displayName(column.replicaId)} ${summarizeSearchFaults(column)}`);
   const itemNames = rows.slice(0, MAX_ANNOUNCED_ITEMS).map(({ item }) => item.payload.name);
   const truth = itemNames.length === 0 ? "" : ` The correct results start with ${itemNames.join(", ")}.`;
   return `Results for “${label}” at ${formatClock(comparison.at)}: ${summaries.join("; ")}.${truth}`;
@@ -26,9 +26,9 @@ interface Announcement {
 }
 
 export function ResultsAnnouncer({ comparison }: { readonly comparison: SearchComparison }) {
-  const query = useView((state) => state.query);
-  const isAnswered = useView((state) => state.answeredQuery.vector === state.query.vector);
-  const branch = useView((state) => state.extent.branch);
+  const query = useViewState((state) => state.query);
+  const isAnswered = useViewState((state) => state.answeredQuery.vector === state.query.vector);
+  const branch = useViewState((state) => state.extent.branch);
   const [announcement, setAnnouncement] = useState<Announcement>();
   /** The last query announced. */
   const lastAnnounced = useRef<SearchQuery>(undefined);

@@ -4,14 +4,14 @@ import type { Routing } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { ROUTING_LABELS } from "../../../../narration/events/commandText.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 const ROUTINGS: readonly Routing[] = ["nearest", "random", "leastBusy", "next"];
 
 export function RoutingField() {
   const services = useServices();
-  const routing = useView(({ sharded }) => sharded?.config.routing);
-  const policy = useView(({ config }) => config && effectiveReadPolicy(config.cluster));
+  const routing = useViewState(({ sharded }) => sharded?.config.routing);
+  const policy = useViewState(({ config }) => config && effectiveReadPolicy(config.cluster));
   if (routing === undefined) return null;
   if (policy !== undefined && onlyLeaderAnswers(policy))
     return <p className="note">The leader of each shard answers.</p>;

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 export const MAX_SEARCH_K = 50;
 
@@ -10,7 +10,7 @@ function parseResultCount(text: string): number | undefined {
 
 function NeighbourCount() {
   const { store } = useServices();
-  const k = useView((state) => state.searchK ?? state.config?.workload.k ?? 5);
+  const k = useViewState((state) => state.searchK ?? state.config?.workload.k ?? 5);
   const [draft, setTyped] = useState<string>();
   const isWrong = draft !== undefined && parseResultCount(draft) === undefined;
   const type = (text: string) => {
@@ -39,7 +39,7 @@ function NeighbourCount() {
 
 export function SearchControls() {
   const { store } = useServices();
-  const showsOnlyDifferences = useView((state) => state.showsOnlyDifferences);
+  const showsOnlyDifferences = useViewState((state) => state.showsOnlyDifferences);
   return (
     <div className="gap-3 pad-y-1 row wrap muted small-font">
       <NeighbourCount />

@@ -6,7 +6,7 @@ import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { sendSearch, setTextQuery } from "../../../../controllers/search/search.ts";
 import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import {
-  areResultMarksHidden,
+  areErrorMarksHidden,
   areResultsWithheld,
   selectSearchPage,
   selectSentSearch,
@@ -18,7 +18,7 @@ import { Button } from "../../../shared/controls/Button.tsx";
 import { IconButton } from "../../../shared/controls/IconButton.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../../shared/hooks/useRootAttribute.ts";
 import { SearchByItem, SearchField, type SearchFieldHandle } from "../../../views/parts/search/SearchField.tsx";
 import { EmbedderNote } from "./EmbedderNote.tsx";
@@ -34,9 +34,9 @@ const ResultPage = lazyComponent("The result’s page", () => import("./ResultPa
 
 function Suggestions(): ReactNode {
   const services = useServices();
-  const dataset = useView(selectDataset);
-  const isByItem = useView(isSearchedByItem);
-  const hasProblem = useView(({ query }) => query.problem !== undefined);
+  const dataset = useViewState(selectDataset);
+  const isByItem = useViewState(isSearchedByItem);
+  const hasProblem = useViewState(({ query }) => query.problem !== undefined);
   if (isImportedDataset(dataset))
     return isByItem ? null : <SearchByItem data={dataset} focusRequests={0} isCompact={false} />;
   if (hasProblem) return null;
@@ -55,12 +55,12 @@ function Suggestions(): ReactNode {
 }
 
 function Results(): ReactNode {
-  const isOfShards = useView(isShardOverview);
-  const { vector, problem } = useView((state) => state.query);
-  const isAnswered = useView((state) => state.comparison !== undefined);
-  const showsOptions = useView(selectSearchPage) === "options";
-  const sent = useView(selectSentSearch);
-  const isFollowing = useView((state) => state.layout.isFollowing && !areResultMarksHidden(state));
+  const isOfShards = useViewState(isShardOverview);
+  const { vector, problem } = useViewState((state) => state.query);
+  const isAnswered = useViewState((state) => state.comparison !== undefined);
+  const showsOptions = useViewState(selectSearchPage) === "options";
+  const sent = useViewState(selectSentSearch);
+  const isFollowing = useViewState((state) => state.layout.isFollowing && !areErrorMarksHidden(state));
   if (isOfShards && (vector !== undefined || showsOptions)) return <ShardSearch />;
   if (vector === undefined) return <Suggestions />;
   if (problem !== undefined && !isAnswered) return null;
@@ -75,7 +75,7 @@ function Results(): ReactNode {
 
 /** Names the item that is the query, because the field for imported vectors only finds items. */
 function ItemQuery(): ReactNode {
-  const label = useView((state) =>
+  const label = useViewState((state) =>
     isSearchedByItem(state) ? (state.comparison ? state.answeredQuery : state.query).label : "",
   );
   const services = useServices();
@@ -110,7 +110,7 @@ function ItemPage(): ReactNode {
 /** Has no field, because the map would draw the results of a query. The note takes the focus instead. */
 function WithheldPage(): ReactNode {
   const { store } = useServices();
-  const isFocusWanted = useView((state) => state.searchFocusRequests > 0);
+  const isFocusWanted = useViewState((state) => state.searchFocusRequests > 0);
   const note = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (!isFocusWanted) return;
@@ -132,7 +132,7 @@ function QueryPage(): ReactNode {
   const send = async (): Promise<void> => {
     if ((await field.current?.flush()) !== false) await sendSearch(services);
   };
-  const focusRequests = useView((state) => state.searchFocusRequests);
+  const focusRequests = useViewState((state) => state.searchFocusRequests);
   // A fulfilled request must not take the focus again when the field reappears.
   const clearRequest = (): void => store.getState().searchFieldFocused();
   return (
@@ -149,9 +149,9 @@ function QueryPage(): ReactNode {
 }
 
 export default function SearchPanel(): ReactNode {
-  const isWithheld = useView(areResultsWithheld);
-  const isItem = useView(selectSearchPage) === "item";
-  const page = useView((state) =>
+  const isWithheld = useViewState(areResultsWithheld);
+  const isItem = useViewState(selectSearchPage) === "item";
+  const page = useViewState((state) =>
     [
       isWithheld,
       isItem && [state.search.item?.id, isShardOverview(state)],

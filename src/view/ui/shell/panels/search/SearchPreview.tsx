@@ -2,16 +2,16 @@
 
 import { type ReactNode, useId } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import type { PreviewContext } from "../../../../narration/search/previewStories.ts";
 import { formatProductValue, getProductNote } from "../../../../narration/search/productNotes.ts";
 import { describePreview } from "../../../../narration/search/searchSourceText.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import type { MarkedResult } from "../../../../store/search/markedResults.ts";
-import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
+import { areErrorMarksHidden } from "../../../../store/search/searchPanel.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
 import { canPreviewClient, useSearchPreview } from "../../../shared/hooks/useSearchPreview.ts";
 import { useReportViewReady } from "../../../shared/hooks/useViewReady.ts";
@@ -27,11 +27,11 @@ interface ProductProps {
 
 function Product({ product, hidesMarks }: ProductProps): ReactNode {
   const { store } = useServices();
-  const { item, current: now, isShown, mark, awaitedVersion, score, trueScore = score } = product;
+  const { item, current: now, isInAnswer, mark, awaitedVersion, score, trueScore = score } = product;
   const hasOldVector = formatSimilarity(trueScore) !== formatSimilarity(score);
-  const isTaught = useView(({ search }) => search.lesson !== undefined);
-  const price = isShown ? formatProductValue(item.payload) : "";
-  const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown, score };
+  const isTaught = useViewState(({ search }) => search.lesson !== undefined);
+  const price = isInAnswer ? formatProductValue(item.payload) : "";
+  const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isInAnswer, score };
   if (hidesMarks) return <ResultRow {...row} value={price} />;
   const openResult = (): void => store.getState().openResult(item);
   const write = awaitedVersion && <AwaitedWrite version={awaitedVersion} />;
@@ -77,7 +77,7 @@ function Product({ product, hidesMarks }: ProductProps): ReactNode {
 
 /** A placeholder for the product that a lesson asks about, unless the list already has a row for it. */
 function MissingLessonProduct({ products }: { readonly products: readonly MarkedResult[] }): ReactNode {
-  const sought = useView(({ search }) => search.sought);
+  const sought = useViewState(({ search }) => search.sought);
   if (sought === undefined || products.some(({ item }) => item.id === sought.id)) return null;
   const note = <span className="stale-value">{sought.note}</span>;
   return <ResultRow id={sought.id} name={sought.payload.name} payload={sought.payload} isAbsent isWrong note={note} />;
@@ -93,9 +93,11 @@ interface ProductsProps {
 function Products({ preview: { answer, replicaId, isReplicaChosen }, reason, hidesMarks }: ProductsProps): ReactNode {
   if (answer === undefined)
     return (
-      <NoResults>{isReplicaChosen && replicaId !== undefined ? `${shownName(replicaId)} is down.` : reason}</NoResults>
+      <NoResults>
+        {isReplicaChosen && replicaId !== undefined ? `${displayName(replicaId)} is down.` : reason}
+      </NoResults>
     );
-  const products = answer.products.filter(({ isShown }) => isShown || !hidesMarks);
+  const products = answer.products.filter(({ isInAnswer }) => isInAnswer || !hidesMarks);
   if (products.length === 0) return <NoResults>Nothing found.</NoResults>;
   return (
     <ol className="results column" aria-label="Results">
@@ -110,9 +112,9 @@ function Products({ preview: { answer, replicaId, isReplicaChosen }, reason, hid
 export function SearchPreview(): ReactNode {
   const services = useServices();
   const preview = useSearchPreview();
-  const comparison = useView((state) => state.comparison);
-  const hidesMarks = useView(areResultMarksHidden);
-  const hasClient = useView(canPreviewClient);
+  const comparison = useViewState((state) => state.comparison);
+  const hidesErrorMarks = useViewState(areErrorMarksHidden);
+  const hasClient = useViewState(canPreviewClient);
   const policy = useAnsweringReplica(preview?.clientId);
   const panelId = useId();
   useReportViewReady(preview !== undefined);
@@ -129,7 +131,7 @@ export function SearchPreview(): ReactNode {
       <ReplicaTabs
         comparison={comparison}
         selectedId={chosenId}
-        hidesMarks={hidesMarks}
+        hidesMarks={hidesErrorMarks}
         panelId={panelId}
         onChoose={choose}
       />
@@ -150,9 +152,9 @@ export function SearchPreview(): ReactNode {
             ) : null}
           </ResultSourceCaption>
         </div>
-        <Products preview={preview} reason={policy?.reason} hidesMarks={hidesMarks} />
+        <Products preview={preview} reason={policy?.reason} hidesMarks={hidesErrorMarks} />
       </section>
-      {hidesMarks ? null : <ResultsAnnouncer comparison={comparison} />}
+      {hidesErrorMarks ? null : <ResultsAnnouncer comparison={comparison} />}
     </>
   );
 }

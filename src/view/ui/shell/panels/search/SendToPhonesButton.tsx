@@ -3,7 +3,7 @@ import { hasProductClients } from "../../../../../data/classroom/phoneOrders.ts"
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 export function canSendToPhones(state: ViewState): boolean {
   const { isPresenting, lecture, config } = state;
@@ -20,7 +20,7 @@ export function canSendToPhones(state: ViewState): boolean {
 
 export function SendToPhonesButton() {
   const { store } = useServices();
-  if (!useView(canSendToPhones)) return null;
+  if (!useViewState(canSendToPhones)) return null;
   const send = store.getState().sendSearchToPhones;
   return (
     <Button className="flex-none nowrap" onClick={send}>

@@ -11,13 +11,13 @@ import {
 import { describeHitFault, formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import type { LaneSeries } from "../../../../store/runState.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { ResultRow, ResultSourceCaption } from "./ResultRow.tsx";
 import { SentSearchLinks } from "./SentSearchLinks.tsx";
 
 /** True if the leader that accepted the item's lost write still led, and so still had it, when the answer arrived. */
-function wasAtRisk({ marks, leaderships }: LaneSeries, { askedAt, latency }: UserSearch, id: string): boolean {
-  const answeredAt = askedAt + (latency ?? 0);
+function wasAtRisk({ marks, leaderships }: LaneSeries, { startedAt, latency }: UserSearch, id: string): boolean {
+  const answeredAt = startedAt + (latency ?? 0);
   const terms = marks.flatMap(({ event: { at, fact } }) =>
     fact.kind === "writeLost" && fact.id === id && at <= answeredAt ? [fact.version.term] : [],
   );
@@ -33,7 +33,7 @@ interface HitProps {
 function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
   const services = useServices();
   const { id, name, score, item, latestPayload, fault, isLost } = hit;
-  const isAtRisk = useView(({ lanes }) => isLost === true && wasAtRisk(lanes, search, id));
+  const isAtRisk = useViewState(({ lanes }) => isLost === true && wasAtRisk(lanes, search, id));
   const isWrong = fault !== undefined && fault !== "unconfirmed";
   const style = !isWrong ? "muted" : isLost && !isAtRisk ? "lost strong" : "stale-value";
   const price = item === undefined || isAbsent ? "" : formatProductValue(item.payload);
@@ -49,12 +49,12 @@ function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
 }
 
 export function SentSearch({ search }: { readonly search: UserSearch }): ReactNode {
-  const { neighbours, missing, askedAt, outcome } = search;
-  const hasController = useView(selectHasController);
+  const { neighbours, missing, startedAt, outcome } = search;
+  const hasController = useViewState(selectHasController);
   return (
     <>
       <div role="status">
-        <ResultSourceCaption label={`${outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(askedAt)}:`}>
+        <ResultSourceCaption label={`${outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(startedAt)}:`}>
           {describeSearchOutcome(search)}
         </ResultSourceCaption>
       </div>

@@ -3,18 +3,18 @@ import type { ReactNode } from "react";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 export function SentSearchLinks({ isPending }: { readonly isPending: boolean }): ReactNode {
   const services = useServices();
-  const isPlaying = useView((state) => state.isPlaying);
+  const isPlaying = useViewState((state) => state.isPlaying);
   // In slow motion, a timeout takes most of a minute.
-  const isSlow = useView((state) => state.playbackRate < 1);
+  const isSlow = useViewState((state) => state.playbackRate < 1);
   const { perform: play } = useAction("playPause");
   const speedUp = (): Promise<void> => performStoryAction(services, { kind: "play", rate: 1 });
   return (
     <p className="row wrap justify-between">
-      <LinkButton isStandalone onPress={() => services.store.getState().chooseSentSearch(undefined)}>
+      <LinkButton isStandalone onPress={() => services.store.getState().setSentSearch(undefined)}>
         Back to the preview
       </LinkButton>
       {isPending && (isSlow || !isPlaying) ? (

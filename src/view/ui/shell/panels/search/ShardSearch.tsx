@@ -4,17 +4,17 @@ import { type ReactNode, useEffect, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeShardReplies } from "../../../../narration/search/searchSourceText.ts";
 import { describeMergedAnswerQuality } from "../../../../narration/shards/shardedSearchText.ts";
 import { describeShardPreview } from "../../../../narration/shards/shardPreviewText.ts";
-import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
+import { areErrorMarksHidden } from "../../../../store/search/searchPanel.ts";
 import type { SentSearchState } from "../../../../store/search/searchPanelState.ts";
 import { selectSentQuery, selectShardPreview } from "../../../../store/shards/shownSearch.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { NprobeControl } from "../../../views/cluster/shards/NprobeControl.tsx";
-import { useDisplayedSearch } from "../../../views/cluster/shards/useDisplayedSearch.ts";
+import { useDisplayedAnswer } from "../../../views/cluster/shards/useDisplayedSearch.ts";
 import { ClientField } from "./ClientField.tsx";
 import { MergedResults } from "./MergedResults.tsx";
 import RecentShardSearches from "./RecentShardSearches.tsx";
@@ -34,17 +34,18 @@ function PreviewAnnouncer({ text }: { readonly text: string | undefined }): Reac
 }
 
 function Preview(): ReactNode {
-  const preview = useView(selectShardPreview);
-  const count = useView(({ sharded }) => sharded?.config.count ?? 0);
-  const { label, problem } = useView((state) => state.query);
-  const hidesMarks = useView(areResultMarksHidden);
+  const preview = useViewState(selectShardPreview);
+  const shardCount = useViewState(({ sharded }) => sharded?.config.count ?? 0);
+  const { label, problem } = useViewState((state) => state.query);
+  const hidesErrorMarks = useViewState(areErrorMarksHidden);
   if (preview === undefined && problem !== undefined) return null;
   const text =
-    preview && (hidesMarks ? `${shownName(preview.client)} would get this.` : describeShardPreview(preview, count));
+    preview &&
+    (hidesErrorMarks ? `${displayName(preview.client)} would get this.` : describeShardPreview(preview, shardCount));
   return (
     <>
       <ResultSourceCaption label="Preview:">{text ?? "searching…"}</ResultSourceCaption>
-      {preview && <MergedResults answer={preview} items={preview.items} losses={preview.losses} />}
+      {preview && <MergedResults answer={preview} items={preview.items} lossMarks={preview.lossMarks} />}
       <PreviewAnnouncer text={text && `Results for “${label}”: ${text}`} />
     </>
   );
@@ -52,24 +53,24 @@ function Preview(): ReactNode {
 
 function SentResults({ answer }: { readonly answer: MergedAnswer }): ReactNode {
   const services = useServices();
-  const sent = useView(({ search }) => search.sent);
+  const sent = useViewState(({ search }) => search.sent);
   const items = sent?.items;
   // The run keeps the items of only its last search.
   useEffect(() => {
     if (sent?.answer === undefined || sent.items !== undefined) return;
-    const { number } = sent.answer;
+    const { searchNumber } = sent.answer;
     void notifyOnError(services, async () => {
-      const merged = await services.session.query("mergedItems", number);
+      const merged = await services.session.query("mergedItems", searchNumber);
       if (merged && services.store.getState().search.sent === sent)
-        services.store.getState().chooseSentSearch({ ...sent, items: merged });
+        services.store.getState().setSentSearch({ ...sent, items: merged });
     });
   }, [services, sent]);
   return <MergedResults answer={answer} items={items} />;
 }
 
 function SentSearch({ sent }: { readonly sent: SentSearchState }): ReactNode {
-  const probeText = useView((state) => describeNprobe(state.sharded?.config.nprobe));
-  const answer = useDisplayedSearch();
+  const probeText = useViewState((state) => describeNprobe(state.sharded?.config.nprobe));
+  const answer = useDisplayedAnswer();
   return (
     <>
       <div role="status">
@@ -78,7 +79,7 @@ function SentSearch({ sent }: { readonly sent: SentSearchState }): ReactNode {
         >
           {answer
             ? describeShardReplies(answer)
-            : `${shownName(sent.clientId)} asked ${probeText}, and waits for the last reply or a timeout.`}
+            : `${displayName(sent.clientId)} asked ${probeText}, and waits for the last reply or a timeout.`}
         </ResultSourceCaption>
         {answer?.outcome === "whole" ? (
           <p className="sr-only"> Result: {describeMergedAnswerQuality(answer)}.</p>
@@ -91,8 +92,8 @@ function SentSearch({ sent }: { readonly sent: SentSearchState }): ReactNode {
 }
 
 export default function ShardSearch(): ReactNode {
-  const showsOptions = useView((state) => state.search.page === "options");
-  const sent = useView(selectSentQuery);
+  const showsOptions = useViewState((state) => state.search.page === "options");
+  const sent = useViewState(selectSentQuery);
   if (!showsOptions) return sent === undefined ? <Preview /> : <SentSearch sent={sent} />;
   return (
     <div className="stack gap-3 one-column pad-y-2">

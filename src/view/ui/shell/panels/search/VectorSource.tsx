@@ -9,7 +9,7 @@ import { formatSimilarity } from "../../../../narration/search/similarityText.ts
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { selectShardPreview } from "../../../../store/shards/shownSearch.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
 import { ResultSourceCaption } from "./ResultRow.tsx";
 import type { ListedVectors } from "./result/useResultVectors.ts";
@@ -27,10 +27,10 @@ export function VectorSource({
   children,
 }: ListedVectors & { readonly children: ReactNode }): ReactNode {
   const services = useServices();
-  const isOverview = useView(isShardOverview);
-  const comparison = useView((state) => state.comparison);
-  const sentAt = useView(({ search }) => (listing.source === "sent" ? search.sent?.at : undefined));
-  const chosenId = useView(({ search }) => search.replicaId ?? listing.replicaId);
+  const isOverview = useViewState(isShardOverview);
+  const comparison = useViewState((state) => state.comparison);
+  const sentAt = useViewState(({ search }) => (listing.source === "sent" ? search.sent?.at : undefined));
+  const chosenId = useViewState(({ search }) => search.replicaId ?? listing.replicaId);
   const panelId = useId();
   if (isOverview || sentAt !== undefined || comparison === undefined) {
     const compare = (): void => {

@@ -10,7 +10,7 @@ import { lazyModule } from "../../../../../base/lazyModules.ts";
 import type { SearchResults } from "../../../../store/search/searchActions.ts";
 import { isSearchOpen, selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
-import { type AppServices, useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { type AppServices, useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";
 
 const POLL_INTERVAL_MS = 500;
@@ -59,12 +59,12 @@ function pollSearch(services: AppServices, vector: Float32Array, client: ClientI
 /** Polls only while the results are visible. Call it once, at the top of the page. */
 export function useSearchPolling(): void {
   const services = useServices();
-  const vector = useView((state) => state.query.vector);
-  const runId = useView((state) => state.runId);
-  const preview = useView((state) => state.preview);
-  const searchK = useView((state) => state.searchK);
-  const client = useView((state) => (isShardOverview(state) ? selectSearchingClient(state) : undefined));
-  const isSeen = useView((state) => state.failure === undefined && (isSearchOpen(state) || state.view === "map"));
+  const vector = useViewState((state) => state.query.vector);
+  const runId = useViewState((state) => state.runId);
+  const preview = useViewState((state) => state.preview);
+  const searchK = useViewState((state) => state.searchK);
+  const client = useViewState((state) => (isShardOverview(state) ? selectSearchingClient(state) : undefined));
+  const isSeen = useViewState((state) => state.runError === undefined && (isSearchOpen(state) || state.view === "map"));
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run, or another k, is another answer to the same question
   useEffect(
     () => (vector === undefined || !isSeen ? undefined : pollSearch(services, vector, client)),

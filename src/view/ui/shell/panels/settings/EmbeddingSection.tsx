@@ -10,7 +10,7 @@ import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { replayWithLexicalEmbeddings } from "../../../../controllers/search/lexicalReplay.ts";
 import { formatList } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useUnsupportedReason } from "../../../shared/hooks/useUnsupportedReason.ts";
 import { SettingsSection } from "./SettingsSection.tsx";
 
@@ -83,9 +83,9 @@ function RestartWithLetterModel() {
 
 export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
   const services = useServices();
-  const embedding = useView((state) => state.embedding);
-  const clients = useView((state) => state.clients);
-  const items = useView((state) => Math.max(0, ...state.replicas.map(({ vectorCount }) => vectorCount)));
+  const embedding = useViewState((state) => state.embedding);
+  const clients = useViewState((state) => state.clients);
+  const items = useViewState((state) => Math.max(0, ...state.replicas.map(({ vectorCount }) => vectorCount)));
   const unsupportedReason = useUnsupportedReason("reembedding");
   if (unsupportedReason !== undefined)
     return (

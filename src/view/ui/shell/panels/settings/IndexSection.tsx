@@ -12,11 +12,11 @@ import type {
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { openSearch } from "../../../../controllers/search/search.ts";
 import { createVectorQuery } from "../../../../controllers/search/searchQueries.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
 import { buildSetIndexCommand, INDEX_SETTINGS, indexedReplicas, toggleIndexedReplica } from "./indexSettings.ts";
 import { NumberSettingField } from "./NumberSettingField.tsx";
@@ -60,7 +60,7 @@ function ReplicaChoice({ index }: IndexProps) {
                 }),
             )}
           >
-            {shownName(id)}
+            {displayName(id)}
           </Button>
         );
       })}
@@ -82,7 +82,7 @@ function formatLayers({ alive, index }: ReplicaIndexReport): string {
 
 function describeAgreement({ converged, queries }: IndexReport): string {
   if (converged === undefined) return "No two replicas hold the same items right now.";
-  const names = converged.replicas.map(shownName).join(", ");
+  const names = converged.replicas.map(displayName).join(", ");
   const count = converged.differingQueries.length;
   if (count === 0) return `${names} hold the same items and return the same results.`;
   return `${names} hold the same items but return different results for ${count} of ${queries} queries.`;
@@ -147,7 +147,7 @@ function Report() {
         <tbody>
           {report.replicas.map((replica) => (
             <tr key={replica.replicaId}>
-              <th scope="row">{shownName(replica.replicaId)}</th>
+              <th scope="row">{displayName(replica.replicaId)}</th>
               <td>{formatRecall(replica)}</td>
               <td>{formatLayers(replica)}</td>
             </tr>
@@ -167,7 +167,7 @@ const REPORT_K = 10;
 
 function IndexSettings({ index, config }: IndexProps & { readonly config: RunConfig }) {
   const [openSections] = useOpenSections();
-  const searchK = useView((state) => state.searchK);
+  const searchK = useViewState((state) => state.searchK);
   const k = Math.max(REPORT_K, searchK ?? config.workload.k);
   return (
     <>

@@ -18,7 +18,7 @@ import { Button } from "../../../shared/controls/Button.tsx";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { DatabasesButton } from "./DatabasesButton.tsx";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import type { NumberSetting } from "./numberSettings.ts";
@@ -120,7 +120,7 @@ function hasRegionQuorums({ regions, replicaCount }: ClusterConfig): boolean {
 
 export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
   const services = useServices();
-  const openView = useView((state) => state.openView);
+  const openView = useViewState((state) => state.openView);
   const { cluster } = config;
   const settings = leaderlessConfigOf(cluster);
   const update = (part: Partial<LeaderlessConfig>) =>

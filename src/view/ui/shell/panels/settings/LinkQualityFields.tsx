@@ -4,12 +4,12 @@ import { useEffect, useState } from "react";
 import type { LinkQuality, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import type { LatencyModel } from "../../../../../model/protocol/network/latency.ts";
 import { queueConfigChange } from "../../../../controllers/config/configQueue.ts";
-import { distanceBetween } from "../../../../store/network/linkDistance.ts";
+import { extraLatencyOfLink } from "../../../../store/network/linkDistance.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import {
   convertLatencyModel,
   formatSamples,
@@ -53,7 +53,7 @@ function useChangeQuality(scope: QualityScope) {
 function LatencyFields({ scope, config, lens, isMixturePart = false }: LatencyProps) {
   const change = useChangeQuality(scope);
   const model = lens.get(scope.read(config));
-  const extra = useView((state) => scope.endpoints && distanceBetween(state, ...scope.endpoints));
+  const extra = useViewState((state) => scope.endpoints && extraLatencyOfLink(state, ...scope.endpoints));
   const kinds = isMixturePart ? LATENCY_KINDS.filter(({ value }) => value !== "mixture") : LATENCY_KINDS;
   return (
     <>

@@ -9,11 +9,11 @@ import {
   type RunConfig,
 } from "../../../../../model/protocol/config/config.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
 import { LinkQualityFields } from "./LinkQualityFields.tsx";
 import { linkScope } from "./linkQualitySettings.ts";
@@ -38,7 +38,7 @@ function useEnds(config: RunConfig) {
     ...(hasController(config.cluster) ? [CONTROLLER] : []),
     ...clientIds(config.workload.clients),
   ];
-  const selection = useView((state) => state.selection);
+  const selection = useViewState((state) => state.selection);
   const [chosen, setChosen] = useState<Ends>({});
   const selected = selection?.kind === "link" ? selection : undefined;
   const findAddress = (address: Address | undefined) => addresses.find((entry) => entry === address);
@@ -50,7 +50,7 @@ function useEnds(config: RunConfig) {
 /** Unfolds this section and focuses it when the user opens a link's settings from the stage. */
 function useRevealRequestedLink(ref: RefObject<HTMLDivElement | null>, choose: (ends: Ends) => void): void {
   const { store } = useServices();
-  const isWanted = useView((state) => state.shouldFocusLink);
+  const isWanted = useViewState((state) => state.shouldFocusLink);
   const [openSections, setOpenSections] = useOpenSections();
   useEffect(() => {
     if (!isWanted) return;
@@ -103,23 +103,25 @@ function LinkActions({ network, from, to }: LinkActionsProps) {
 export function LinkSection({ config }: { readonly config: RunConfig }) {
   const ref = useRef<HTMLDivElement>(null);
   const { addresses, from, to, choose } = useEnds(config);
-  const distantReplicas = useView(({ replicas }) => replicas.filter(({ conditions }) => conditions.distance).length);
+  const distantReplicas = useViewState(
+    ({ replicas }) => replicas.filter(({ conditions }) => conditions.extraLatency).length,
+  );
   useRevealRequestedLink(ref, choose);
   if (from === undefined || to === undefined) return null;
-  const choices = addresses.map(shownName);
-  const findByName = (name: string) => addresses.find((address) => shownName(address) === name) ?? from;
+  const choices = addresses.map(displayName);
+  const findByName = (name: string) => addresses.find((address) => displayName(address) === name) ?? from;
   return (
     <SettingsSection title={TITLE} summary={summarizeLinks(config.network, distantReplicas)}>
       <div className="flex" ref={ref}>
         <SelectField
           label="From"
-          value={shownName(from)}
+          value={displayName(from)}
           choices={choices}
           onChoose={(name) => choose({ from: findByName(name), to })}
         />
         <SelectField
           label="To"
-          value={shownName(to)}
+          value={displayName(to)}
           choices={choices}
           onChoose={(name) => choose({ from, to: findByName(name) })}
         />

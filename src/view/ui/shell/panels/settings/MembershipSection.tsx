@@ -4,11 +4,11 @@ import { useShallow } from "zustand/react/shallow";
 import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
 import type { ConfigTakesEffect, MembershipChange } from "../../../../../model/protocol/membership/membership.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { type RuleNotes, RuleSwitches, summarizeRuleChanges } from "./SafetyRulesSection.tsx";
 import { SettingsSection } from "./SettingsSection.tsx";
 
@@ -89,12 +89,12 @@ function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
 /** Also offers to restart replicas that were removed while down, since the stage may not show them. */
 export function MembershipSection({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
-  const removedWhileDown = useView(
+  const removedWhileDown = useViewState(
     useShallow(({ replicas }) =>
       replicas.flatMap((replica) => (replica.membership === "removed" && !replica.alive ? [replica.replicaId] : [])),
     ),
   );
-  const hasRules = useView(
+  const hasRules = useViewState(
     (state) => selectSupports(state, "manualMembership") && selectSupports(state, "membershipRules"),
   );
   if (!hasRules) return null;
@@ -108,7 +108,7 @@ export function MembershipSection({ cluster }: { readonly cluster: ClusterConfig
           <div className="buttons">
             {removedWhileDown.map((replicaId) => (
               <Button key={replicaId} onClick={() => void dispatchCommand(services, { kind: "restart", replicaId })}>
-                Restart {shownName(replicaId)}
+                Restart {displayName(replicaId)}
               </Button>
             ))}
           </div>

@@ -8,7 +8,7 @@ import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { formatList } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { SettingsSection } from "./SettingsSection.tsx";
 
 interface PlaceProps {
@@ -18,7 +18,7 @@ interface PlaceProps {
 
 function RegionSummary({ name, replicas }: PlaceProps) {
   const services = useServices();
-  const members = useView((state) => state.replicas);
+  const members = useViewState((state) => state.replicas);
   const leader = members.find(({ alive, role }) => alive && role === "leader")?.replicaId;
   const next = replicas.find((id) => members.some(({ replicaId, alive }) => replicaId === id && alive));
   const hasLeader = leader !== undefined && replicas.includes(leader);
@@ -41,7 +41,7 @@ function RegionSummary({ name, replicas }: PlaceProps) {
 }
 
 export function RegionSection({ cluster: { regions } }: { readonly cluster: ClusterConfig }) {
-  const openDialog = useView((state) => state.openDialog);
+  const openDialog = useViewState((state) => state.openDialog);
   return (
     <SettingsSection title="Regions" summary={regions.length === 0 ? "none" : plural(regions.length, "region")}>
       {regions.length === 0 ? (

@@ -13,7 +13,7 @@ import { Button } from "../../../shared/controls/Button.tsx";
 import { InputField } from "../../../shared/controls/InputField.tsx";
 import { parseSeed } from "../../../shared/controls/parseNumber.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { SettingsSection } from "./SettingsSection.tsx";
 
 const IMPORTED_CHOICE = "own";
@@ -57,10 +57,10 @@ export function SeedForm({ seed, onSeed }: { readonly seed: number; readonly onS
 
 export function RunSection({ config }: { readonly config: RunConfig }) {
   const services = useServices();
-  const openDialog = useView((state) => state.openDialog);
-  const canUndo = useView((state) => state.undoRuns.length > 0);
-  const canRedo = useView((state) => state.redoRuns.length > 0);
-  const canResize = useView((state) => selectSupports(state, "manualMembership"));
+  const openDialog = useViewState((state) => state.openDialog);
+  const canUndo = useViewState((state) => state.undoRuns.length > 0);
+  const canRedo = useViewState((state) => state.redoRuns.length > 0);
+  const canResize = useViewState((state) => selectSupports(state, "manualMembership"));
   const { dataset } = config.workload;
   const describe = useAction("cluster");
   return (

@@ -13,7 +13,7 @@ import { selectSupports } from "../../../../store/featureSupport.ts";
 import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { replayWithSetting } from "./replayWithSetting.ts";
 import { SettingsSection } from "./SettingsSection.tsx";
 
@@ -58,7 +58,7 @@ export function summarizeRuleChanges(notes: RuleNotes, rules: Rules): string | u
 
 export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; readonly rules: Rules }) {
   const services = useServices();
-  const isAppointed = useView(selectHasController);
+  const isAppointed = useViewState(selectHasController);
   return notes.map(([rule, note]) => (
     <SwitchField
       key={rule}
@@ -72,7 +72,7 @@ export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; read
 /** A new leader sends its no-op together with any older entries, which hides what the commit rule is for. */
 function SingleEntrySwitch({ cluster }: { readonly cluster: ClusterConfig }): ReactNode {
   const services = useServices();
-  const isAvailable = useView((state) => !isPuzzleOpen(state));
+  const isAvailable = useViewState((state) => !isPuzzleOpen(state));
   const change = (isOn: boolean): Promise<void> =>
     isOn
       ? replayWithSetting(services, { entriesPerMessage: 1 }, "one entry per message")
@@ -91,7 +91,7 @@ function SingleEntrySwitch({ cluster }: { readonly cluster: ClusterConfig }): Re
 export function SafetyRulesSection({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
   const { rules } = cluster;
-  const notes = useView(
+  const notes = useViewState(
     useShallow((state) => RULE_NOTES.filter(([rule]) => selectSupports(state, featureOfRule(rule)))),
   );
   const tutorial = async () => {

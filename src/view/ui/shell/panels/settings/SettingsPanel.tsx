@@ -8,7 +8,7 @@ import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../../
 import { timingWarnings } from "../../../../../model/protocol/config/timeouts.ts";
 import { longestLatency } from "../../../../../model/protocol/network/latency.ts";
 import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { ControllerSection } from "./ControllerSection.tsx";
 import { EmbeddingSection } from "./EmbeddingSection.tsx";
 import { IndexSection } from "./IndexSection.tsx";
@@ -93,8 +93,8 @@ const SECTIONS_BY_KIND = {
  * policy in sight instead.
  */
 export default function SettingsPanel() {
-  const config = useView((state) => state.config);
-  const isPuzzle = useView(isPuzzleOpen);
+  const config = useViewState((state) => state.config);
+  const isPuzzle = useViewState(isPuzzleOpen);
   const panel = useSettingFocus();
   if (config === undefined)
     return <p className="stack muted justify-start pad-y-2">Settings appear once the run has started.</p>;

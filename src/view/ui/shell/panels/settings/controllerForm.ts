@@ -2,7 +2,7 @@
 
 import { formatDuration } from "../../../../../base/formatTime.ts";
 import { type Micros, NEVER, seconds, toSeconds } from "../../../../../base/units.ts";
-import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../../model/protocol/config/config.ts";
+import { type ClusterConfig, MAX_UI_REPLICAS } from "../../../../../model/protocol/config/config.ts";
 import { LIMITS } from "../../../../../model/protocol/config/limits.ts";
 import type { ControllerConfig } from "../../../../../model/protocol/controller/controller.ts";
 import { type NamedRange, parseNumber } from "../../../shared/controls/parseNumber.ts";
@@ -70,7 +70,7 @@ export const CONTROLLER_FIELDS: Readonly<Record<NumericOption, ControllerField>>
     note: "The in-sync set never shrinks below this size, unless the mode waits for fewer replicas.",
     unit: "",
     min: 1,
-    max: MAX_INTERFACE_REPLICAS,
+    max: MAX_UI_REPLICAS,
   },
   maxFailoverLag: {
     label: "Missing entries allowed",

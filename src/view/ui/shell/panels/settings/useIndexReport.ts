@@ -1,7 +1,7 @@
 /** Polls the session for the report on index recall. */
 import { useEffect, useState } from "react";
 import type { IndexReport } from "../../../../../model/protocol/search/indexReports.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";
 
 const BASE_INTERVAL_MS = 1_000;
@@ -17,10 +17,10 @@ export function reportInterval(items: number): number {
 /** The newest report on the search index, requested again when the run has changed. */
 export function useIndexReport(): IndexReport | undefined {
   const services = useServices();
-  const interval = useView(({ replicas }) =>
+  const interval = useViewState(({ replicas }) =>
     reportInterval(Math.max(0, ...replicas.map((replica) => replica.vectorCount))),
   );
-  const subject = useView(({ runId, sharded, config }) =>
+  const subject = useViewState(({ runId, sharded, config }) =>
     JSON.stringify([runId, sharded?.selectedShard, config?.cluster.searchIndex]),
   );
   const [latest, setLatest] = useState<{ readonly subject: string; readonly report: IndexReport }>();
@@ -29,8 +29,8 @@ export function useIndexReport(): IndexReport | undefined {
       pollOnRunChange(services, {
         interval,
         runQuery: () => {
-          const { failure, indexProgress } = services.store.getState();
-          return failure === undefined && indexProgress === undefined
+          const { runError, indexProgress } = services.store.getState();
+          return runError === undefined && indexProgress === undefined
             ? services.session.query("indexReport")
             : undefined;
         },

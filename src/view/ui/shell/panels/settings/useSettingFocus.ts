@@ -1,11 +1,11 @@
 import { type RefObject, useEffect, useRef } from "react";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useOpenSections } from "./useOpenSections.ts";
 
 /** Returns a ref for the settings panel. Unfolds and focuses the field or section that the command palette asks for. */
 export function useSettingFocus(): RefObject<HTMLDivElement | null> {
   const { store } = useServices();
-  const setting = useView((state) => state.settingToFocus?.toLowerCase());
+  const setting = useViewState((state) => state.settingToFocus?.toLowerCase());
   const [openSections, setOpenSections] = useOpenSections();
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => {

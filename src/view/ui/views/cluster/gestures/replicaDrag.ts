@@ -8,9 +8,9 @@ import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { Micros } from "../../../../../base/units.ts";
 import { centroid, clampBetween, distance, type Point } from "../../../../layout/geometry.ts";
 import {
-  DISTANCE_STEPS,
-  distanceStep,
-  LAST_DISTANCE_STEP,
+  LAST_LATENCY_STEP,
+  LATENCY_STEPS,
+  latencyStepOf,
   type ReplicaDrag,
 } from "../../../../layout/network/replicaDistances.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
@@ -42,50 +42,59 @@ const DRAG_STEP = { fraction: 0.06, minPx: 20, maxPx: 48 };
 interface DragStart {
   readonly replicaId: ReplicaId;
   readonly pointerStart: Point;
-  readonly from: Point;
+  readonly replicaStart: Point;
   readonly othersCentre: Point;
   readonly stepLength: number;
 }
 
 function startDrag({ replicas, size }: StageLayout, element: Element, pointerStart: Point): DragStart | undefined {
-  const from = replicas.find(({ replicaId }) => String(replicaId) === element.getAttribute("data-replica"));
-  const otherReplicas = replicas.filter((otherReplica) => otherReplica !== from && otherReplica.ownSizes === undefined);
-  if (from === undefined || from.ownSizes !== undefined || otherReplicas.length === 0) return undefined;
+  const replicaStart = replicas.find(({ replicaId }) => String(replicaId) === element.getAttribute("data-replica"));
+  const otherReplicas = replicas.filter(
+    (otherReplica) => otherReplica !== replicaStart && otherReplica.offRingSizes === undefined,
+  );
+  if (replicaStart === undefined || replicaStart.offRingSizes !== undefined || otherReplicas.length === 0)
+    return undefined;
   const stepLength = clampBetween(
     DRAG_STEP.minPx,
     DRAG_STEP.fraction * Math.min(size.width, size.height),
     DRAG_STEP.maxPx,
   );
-  return { replicaId: from.replicaId, pointerStart, from, othersCentre: centroid(otherReplicas), stepLength };
+  return {
+    replicaId: replicaStart.replicaId,
+    pointerStart,
+    replicaStart,
+    othersCentre: centroid(otherReplicas),
+    stepLength,
+  };
 }
 
-/** Converts the pointer's position to a distance, given the replica's `initialDistance` before the drag. */
+/** Converts the pointer's position to a distance, given the replica's `initialLatency` before the drag. */
 function dragStateAt(
-  { replicaId, pointerStart, from, othersCentre, stepLength }: DragStart,
-  initialDistance: Micros,
+  { replicaId, pointerStart, replicaStart, othersCentre, stepLength }: DragStart,
+  initialLatency: Micros,
   pointer: Point,
 ): ReplicaDrag {
-  const point = { x: from.x + pointer.x - pointerStart.x, y: from.y + pointer.y - pointerStart.y };
-  const first = distanceStep(initialDistance);
-  const steps = clampBetween(
+  const point = { x: replicaStart.x + pointer.x - pointerStart.x, y: replicaStart.y + pointer.y - pointerStart.y };
+  const initialStep = latencyStepOf(initialLatency);
+  const exactStep = clampBetween(
     0,
-    first + (distance(othersCentre, point) - distance(othersCentre, from)) / stepLength,
-    Math.max(first, LAST_DISTANCE_STEP),
+    initialStep + (distance(othersCentre, point) - distance(othersCentre, replicaStart)) / stepLength,
+    Math.max(initialStep, LAST_LATENCY_STEP),
   );
-  const step = Math.round(steps);
+  const step = Math.round(exactStep);
   // A distance from a file may lie between the steps.
-  const targetDistance = step === first ? initialDistance : assertDefined(DISTANCE_STEPS[step], "a distance");
-  return { replicaId, extraLatency: targetDistance, pointer: { point, stepOffset: steps - step } };
+  const targetLatency = step === initialStep ? initialLatency : assertDefined(LATENCY_STEPS[step], "a distance");
+  return { replicaId, extraLatency: targetLatency, pointer: { point, stepOffset: exactStep - step } };
 }
 
 export function attachReplicaDrag(stage: DragStage, { onDragStart, onDragMove, onDrop }: ReplicaDragOptions): void {
   let dragStart: DragStart | undefined;
-  let initialDistance: Micros | undefined;
+  let initialLatency: Micros | undefined;
   let dragState: ReplicaDrag | undefined;
 
   const end = (dropped?: ReplicaDrag) => {
-    const [wasDragged, isChanged] = [dragState !== undefined, dropped?.extraLatency !== initialDistance];
-    [dragStart, initialDistance, dragState] = [undefined, undefined, undefined];
+    const [wasDragged, isChanged] = [dragState !== undefined, dropped?.extraLatency !== initialLatency];
+    [dragStart, initialLatency, dragState] = [undefined, undefined, undefined];
     if (dropped !== undefined && isChanged) onDrop({ ...dropped, pointer: undefined });
     else if (wasDragged) onDragMove(undefined);
   };
@@ -102,13 +111,13 @@ export function attachReplicaDrag(stage: DragStage, { onDragStart, onDragMove, o
       if (event.sourceEvent.touches?.length > 1) return end();
       const pointer = pointerPosition(stage, event);
       if (
-        initialDistance === undefined &&
+        initialLatency === undefined &&
         pixelsPerStageUnit(stage) * distance(dragStart.pointerStart, pointer) <= MIN_DRAG_PX
       )
         return;
-      initialDistance ??= onDragStart(dragStart.replicaId);
-      if (initialDistance === undefined) return end();
-      dragState = dragStateAt(dragStart, initialDistance, pointer);
+      initialLatency ??= onDragStart(dragStart.replicaId);
+      if (initialLatency === undefined) return end();
+      dragState = dragStateAt(dragStart, initialLatency, pointer);
       onDragMove(dragState);
     })
     .on("end", (event: StageDragEvent) => end(event.sourceEvent.type === "touchcancel" ? undefined : dragState));

@@ -8,7 +8,7 @@ import { nameAsMachines } from "../../../../names/shownNames.ts";
 import { labelMember, roleOfMember } from "../../../../store/controller/controllerStatusText.ts";
 import { type ControllerSummary, listShardCountdowns } from "../../../../store/shards/shardedController.ts";
 import { describeCountdown, describeVacancy } from "../../../drawing/figures/controllerText.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { buildControllerMenu } from "../stage/controllerMenu.ts";
 import { MemberMark } from "../stage/MemberMark.tsx";
 import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
@@ -18,7 +18,7 @@ const MAX_COUNTDOWNS = 2;
 
 /** Shows the soonest timeout of each kind, and counts the other machines that have one. */
 function Countdowns({ sharded }: { readonly sharded: ShardedClusterFrame }) {
-  const now = useView((state) => state.virtualNow);
+  const now = useViewState((state) => state.virtualNow);
   const countdowns = listShardCountdowns(sharded);
   const nextPerKind = countdowns.filter(
     (countdown) => countdowns.find(({ kind }) => kind === countdown.kind) === countdown,
@@ -56,7 +56,7 @@ function Members({ group }: { readonly group: ControllerGroupView }) {
 
 export function ControllerRow({ sharded, controller }: ControllerRowProps) {
   const { fault, declaredDown, group } = controller;
-  const noLeaderText = useView(({ virtualNow }) => describeVacancy(controller, virtualNow));
+  const noLeaderText = useViewState(({ virtualNow }) => describeVacancy(controller, virtualNow));
   const { store } = useServices();
   return (
     <div className="shards-controller row">

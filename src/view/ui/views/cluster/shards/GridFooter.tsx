@@ -14,7 +14,7 @@ import { actionById } from "../../../shared/actions/actions.ts";
 import { formatShortcut, performAction } from "../../../shared/actions/performAction.ts";
 import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { MemberMark } from "../stage/MemberMark.tsx";
 import { messagesPerSquare } from "./LoadIndicators.tsx";
 import { createWhatIfAction } from "./machineMenus.ts";
@@ -39,7 +39,7 @@ function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "shar
   const services = useServices();
   const previewAction = actionById("suppose");
   // During lessons and presentations the key means something else, and on an embedded page it does nothing.
-  const hasShortcut = useView((state) => !(isEmbedded() || state.isPresenting || isLessonOpen(state)));
+  const hasShortcut = useViewState((state) => !(isEmbedded() || state.isPresenting || isLessonOpen(state)));
   const join = createWhatIfAction(previewedChange === "joins" ? undefined : { kind: "joins" });
   const zone = sharded.config.zones?.find(({ name }) => getRunningMachinesInZone(sharded, name).length > 0)?.name;
   const darken = createWhatIfAction(
@@ -64,9 +64,9 @@ function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "shar
   );
 }
 
-function hasWaited({ parts, askedAt, endedAt }: MergedAnswer): boolean {
+function hasWaited({ parts, startedAt, endedAt }: MergedAnswer): boolean {
   return (
-    endedAt > askedAt &&
+    endedAt > startedAt &&
     parts.some(
       ({ outcome, queriedReplicas }) => outcome === "silent" || outcome === "skipped" || queriedReplicas.length > 1,
     )
@@ -86,12 +86,12 @@ export function GridFooter({
   showsReplacements,
   hasMoved,
 }: GridFooterProps) {
-  const { copySign } = useView(selectClusterKindText);
-  const marksQueried = useView(showsQueriedMarks);
-  const hasLegend = useView((state) => showsQueriedMarks(state) || state.isPresenting);
-  const isOpen = useView(hasOpenQuestion);
+  const { copySign } = useViewState(selectClusterKindText);
+  const marksQueried = useViewState(showsQueriedMarks);
+  const hasLegend = useViewState((state) => showsQueriedMarks(state) || state.isPresenting);
+  const isOpen = useViewState(hasOpenQuestion);
   // A presented lesson asks its own what-if questions and needs the space.
-  const hasButtons = useView((state) => !(state.isPresenting && selectLessonProgress(state) !== undefined));
+  const hasButtons = useViewState((state) => !(state.isPresenting && selectLessonProgress(state) !== undefined));
   const size = messagesPerSquare(sharded);
   const { hasVotes, hasSnapshotChunks, maxEntryCount } = useMessageLegend();
   const hasCandidate = sharded.shards.some(({ replicas }) =>

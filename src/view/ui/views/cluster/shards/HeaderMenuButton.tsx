@@ -1,7 +1,7 @@
 /** A column header button that opens the menu of a machine or zone. */
 import { type ComponentProps, useRef, useState } from "react";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import type { MenuGroup } from "../stage/menuEntry.ts";
 import { MenuEntryList } from "../stage/StageMenu.tsx";
 
@@ -16,7 +16,7 @@ interface HeaderMenuButtonProps extends ComponentProps<"button"> {
 export function HeaderMenuButton({ name, listEntries, onChoose, ...buttonProps }: HeaderMenuButtonProps) {
   const button = useRef<HTMLButtonElement>(null);
   const [openedBy, setOpenedBy] = useState<"pointer" | "key">();
-  const sharded = useView((state) => openedBy && state.sharded);
+  const sharded = useViewState((state) => openedBy && state.sharded);
   const { current: element } = button;
   const hasMenu = onChoose === undefined;
   return (

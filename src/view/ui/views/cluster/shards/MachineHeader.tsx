@@ -7,7 +7,7 @@ import { secondsUntilRepair } from "../../../../narration/shards/shardRepairText
 import { findGroup, findMemberRole, getRoleLabels } from "../../../../store/controller/controllerStatusText.ts";
 import type { HypotheticalChange } from "../../../../store/selection/selectionState.ts";
 import type { MachineSummary } from "../../../../store/shards/shardedSelectors.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { MemberMark } from "../stage/MemberMark.tsx";
 import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
 import { MachineQueue } from "./LoadIndicators.tsx";
@@ -87,15 +87,15 @@ export function MachineHeader({
   previewedChange,
 }: MachineHeaderProps) {
   const { store } = useServices();
-  const isHealable = useView(({ disconnectedLinks }) => disconnectedLinks.length > 0);
-  const isSpare = useView(({ sharded, config }) => canRemoveMachine(sharded, config?.cluster, machine.id));
-  const secondsLeft = useView(({ sharded, virtualNow }) =>
+  const isHealable = useViewState(({ disconnectedLinks }) => disconnectedLinks.length > 0);
+  const isSpare = useViewState(({ sharded, config }) => canRemoveMachine(sharded, config?.cluster, machine.id));
+  const secondsLeft = useViewState(({ sharded, virtualNow }) =>
     secondsUntilRepair(sharded?.missing.filter((replica) => replica.machine === machine.id) ?? [], virtualNow),
   );
   // Beside the controller's countdown, a bare number would be mistaken for the time until failover.
-  const showsLeft = useView(({ sharded }) => !isHidden && sharded?.shards[0]?.controller === undefined);
-  const member = useView(({ sharded }) => findMemberRole(findGroup(sharded?.shards[0]), machine.id));
-  const roleLabels = useView(({ sharded }) => getRoleLabels(sharded?.shards[0]));
+  const showsLeft = useViewState(({ sharded }) => !isHidden && sharded?.shards[0]?.controller === undefined);
+  const member = useViewState(({ sharded }) => findMemberRole(findGroup(sharded?.shards[0]), machine.id));
+  const roleLabels = useViewState(({ sharded }) => getRoleLabels(sharded?.shards[0]));
   const name = machineName(machine.id);
   const change = previewedChange !== undefined && "machine" in previewedChange ? previewedChange : undefined;
   const isChoice = change !== undefined && change.machine !== machine.id && machine.isUp && machine.shards.length > 0;

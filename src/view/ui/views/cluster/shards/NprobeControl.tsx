@@ -7,7 +7,7 @@ import { describeProbeTradeoff } from "../../../../narration/shards/shardedSearc
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
 import { trackPointer } from "../../../shared/controls/trackPointer.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 const CURVE = { width: 280, height: 130, left: 34, right: 10, top: 10, bottom: 22 } as const;
 
@@ -56,9 +56,9 @@ function RecallCurve({ probes, nprobe, onAsk }: CurveProps) {
 /** nprobe applies only when items are sharded by similarity. Otherwise this offers to switch to that scheme. */
 export function NprobeControl() {
   const services = useServices();
-  const shards = useView(({ sharded }) => sharded?.config);
-  const answers = useView(({ sharded }) => sharded?.answers);
-  const isOnMap = useView(({ view }) => view === "map");
+  const shards = useViewState(({ sharded }) => sharded?.config);
+  const answers = useViewState(({ sharded }) => sharded?.answers);
+  const isOnMap = useViewState(({ view }) => view === "map");
   const probes = useMemo(() => probeResults(answers ?? []), [answers]);
   if (shards === undefined || shards.count === 1) return null;
   const isBySimilarity = shards.by === "nearness";

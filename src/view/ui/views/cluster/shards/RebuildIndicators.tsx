@@ -2,16 +2,18 @@
 import type { CSSProperties } from "react";
 import type { QuorumHealth } from "../../../../../model/protocol/shards/healing.ts";
 import { describeRepairStatus } from "../../../../narration/shards/shardRepairText.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 
 /** Says how many replicas a shard has left, and when it will get a new one. */
 export function UnderReplicatedLabel({ shard, strength }: { readonly shard: number; readonly strength: QuorumHealth }) {
-  const repairLabel = useView(({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow));
+  const repairLabel = useViewState(
+    ({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow),
+  );
   return (
     <span className="shards-state show-if-fits warning">
       <span>
         <b className="block">
-          {strength.connectedVoters} of {strength.voters}
+          {strength.connectedVoters} of {strength.voterCount}
         </b>{" "}
         {repairLabel}
       </span>

@@ -3,7 +3,7 @@ import type { CSSProperties } from "react";
 import type { MachineId, MoveEvent, Placement, ReplicaMove } from "../../../../../model/protocol/shards/shards.ts";
 import type { RebalancePlan } from "../../../../narration/shards/rebalancePlan.ts";
 import { describeMoveProgress } from "../../../../narration/shards/replicaMoveText.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 
 interface MovePathProps {
   readonly move: Pick<ReplicaMove, "from" | "to" | "fractionDone"> | MoveEvent;
@@ -25,7 +25,7 @@ export function MovePath({ move, machines }: MovePathProps) {
 
 /** Marks the destination cell, with the progress unless the move is only a preview. */
 export function MoveDestination({ move, isPlanned }: { readonly move: ReplicaMove; readonly isPlanned: boolean }) {
-  const text = useView(({ sharded }) => (sharded === undefined ? "" : describeMoveProgress(sharded, move)));
+  const text = useViewState(({ sharded }) => (sharded === undefined ? "" : describeMoveProgress(sharded, move)));
   return (
     <span
       className="shards-arriving place-centre stack gap-0 fill-parent"

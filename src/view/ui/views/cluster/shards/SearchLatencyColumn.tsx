@@ -12,13 +12,13 @@ import { formatAnsweringShards } from "../../../../narration/shards/shardPreview
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import { hasOpenQuestion } from "../../../../store/lessons/lessonProgress.ts";
 import { isShardPreview } from "../../../../store/shards/shownSearch.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 
 /** Names the client or query, and the outcome. */
 export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer | undefined }) {
-  const sentSearch = useView((state) => state.search.sent);
-  const nprobeText = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
-  const count = useView(({ sharded }) => sharded?.config.count ?? 0);
+  const sentSearch = useViewState((state) => state.search.sent);
+  const nprobeText = useViewState(({ sharded }) => describeNprobe(sharded?.config.nprobe));
+  const count = useViewState(({ sharded }) => sharded?.config.count ?? 0);
   if (answer === undefined)
     return <span className="muted">{sentSearch === undefined ? "No search yet" : `Querying ${nprobeText}…`}</span>;
   const tone = answer.outcome === "whole" && !omitsShards(answer) ? "muted" : "warning strong";
@@ -32,7 +32,7 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
   const [first, mark, ...otherParts] = describeShardResponses(answer).split(/([:,] )/);
   // The rows already show which shards did not reply.
   const isPartial = mark === ", ";
-  const isOwn = sentSearch?.clientId === answer.client && sentSearch.at === answer.askedAt;
+  const isOwn = sentSearch?.clientId === answer.client && sentSearch.at === answer.startedAt;
   return (
     <>
       {isOwn ? (
@@ -63,12 +63,12 @@ export function ComparedSearchHeader({
   readonly answer: MergedAnswer | undefined;
 }) {
   if (answer === undefined) return <strong>{timeText}: ?</strong>;
-  const { parts, askedAt, endedAt } = answer;
+  const { parts, startedAt, endedAt } = answer;
   const answeredCount = parts.filter(({ outcome }) => outcome === "answered").length;
   return (
     <>
       <strong className="block">
-        {timeText}: <span className="nowrap">{formatDuration(timeBetween(askedAt, endedAt))}</span>
+        {timeText}: <span className="nowrap">{formatDuration(timeBetween(startedAt, endedAt))}</span>
       </strong>{" "}
       <span className={answeredCount < parts.length ? "warning strong" : "muted"}>
         {answeredCount} of {parts.length} <span className="shards-more">shards</span>
@@ -113,7 +113,7 @@ function SkippedShard({
   answer,
   reason,
 }: Pick<ShardLatencyBarProps, "shard" | "answer"> & { readonly reason: "notAsked" | "omitted" }) {
-  const isHidden = useView(hasOpenQuestion);
+  const isHidden = useViewState(hasOpenQuestion);
   const missedNeighbours =
     answer.missing?.filter((neighbour) => neighbour.shard === shard && neighbour.why === reason) ?? [];
   const missedCount = isHidden ? 0 : missedNeighbours.length;
@@ -134,13 +134,13 @@ function SkippedShard({
  * shard.
  */
 export function ShardLatencyBar({ shard, replicas, answer, longest, highlightsHedge }: ShardLatencyBarProps) {
-  const arrivals = useView(({ sharded }) => sharded?.completedMoves);
+  const arrivals = useViewState(({ sharded }) => sharded?.completedMoves);
   const part = answer.parts.find((candidate) => candidate.shard === shard);
   if (part === undefined || part.outcome === "omitted")
     return <SkippedShard shard={shard} answer={answer} reason={part ? "omitted" : "notAsked"} />;
-  const { askedAt, endedAt } = answer;
-  const totalTime = Math.max(1, timeBetween(askedAt, endedAt));
-  const latency = timeBetween(askedAt, part.endedAt);
+  const { startedAt, endedAt } = answer;
+  const totalTime = Math.max(1, timeBetween(startedAt, endedAt));
+  const latency = timeBetween(startedAt, part.endedAt);
   const machines = part.queriedReplicas.flatMap(({ replica, at }) => {
     const currentMachine = replicas[slotOf(replica)]?.machine;
     return currentMachine === undefined
@@ -150,7 +150,7 @@ export function ShardLatencyBar({ shard, replicas, answer, longest, highlightsHe
   const [first, ...laterMachines] = new Set(machines);
   const isSilent = part.outcome !== "answered";
   const retriedAt = part.queriedReplicas.length > 1 ? part.queriedReplicas.at(-1)?.at : undefined;
-  const waitTime = isSilent ? latency : retriedAt === undefined ? 0 : timeBetween(askedAt, retriedAt);
+  const waitTime = isSilent ? latency : retriedAt === undefined ? 0 : timeBetween(startedAt, retriedAt);
   const foundCount = answer.neighbours.filter((neighbour) => neighbour.shard === shard).length;
   const dots = <Dots count={foundCount} symbol="●" label={foundCount === 1 ? "result" : "results"} />;
   if (isShardPreview(answer))

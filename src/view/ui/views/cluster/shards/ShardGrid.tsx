@@ -4,7 +4,7 @@
  * Known limit: the header height is calculated in `shards.css`, not measured, so an extra header line pushes the footer
  * out of view.
  */
-import { healingTime } from "../../../../../model/protocol/config/effectiveConfig.ts";
+import { repairDelayOf } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import { summarizeController } from "../../../../store/shards/shardedController.ts";
 import { selectUserSearch } from "../../../../store/shards/shownSearch.ts";
 import { ControllerRow } from "./ControllerRow.tsx";
@@ -33,7 +33,7 @@ import {
   withAttachedClients,
 } from "../../../../store/shards/shardedSelectors.ts";
 import { useRovingTabIndex } from "../../../shared/controls/useRovingTabIndex.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { SecondFailureRow, ShardImpactLabel } from "./FailurePreview.tsx";
 import { GridFooter } from "./GridFooter.tsx";
 import { messagesPerSquare, WriteThroughputBars } from "./LoadIndicators.tsx";
@@ -43,7 +43,7 @@ import { RowMessageRenderer } from "./rowMessages.ts";
 import { ComparedSearchHeader, SearchColumnHeader, ShardLatencyBar } from "./SearchLatencyColumn.tsx";
 import { ShardRow } from "./ShardRow.tsx";
 import { areMovesSettled } from "./settledMoves.ts";
-import { selectListedPreview, useDisplayedSearch } from "./useDisplayedSearch.ts";
+import { selectListedPreview, useDisplayedAnswer } from "./useDisplayedSearch.ts";
 import { useFooterHeight } from "./useFooterHeight.ts";
 import { useLessonMarks } from "./useLessonMarks.ts";
 import { ZoneRow } from "./ZoneRow.tsx";
@@ -164,7 +164,7 @@ function buildSearchColumns(
 ): readonly SideColumn[] {
   const longest = Math.max(
     1,
-    ...[before, current].map((entry) => (entry === undefined ? 0 : entry.endedAt - entry.askedAt)),
+    ...[before, current].map((entry) => (entry === undefined ? 0 : entry.endedAt - entry.startedAt)),
   );
   const column = (name: string, answer: MergedAnswer | undefined): SideColumn => ({
     name,
@@ -199,15 +199,15 @@ function renderSideCell(column: SideColumn, shard: number, rows: number): ReactN
 
 export default function ShardGrid() {
   const services = useServices();
-  const sharded = useView((state) => state.sharded);
-  const config = useView((state) => state.config);
-  const shops = useView((state) => state.clients);
-  const previewedChange = useView((state) => state.previewedChange);
+  const sharded = useViewState((state) => state.sharded);
+  const config = useViewState((state) => state.config);
+  const shops = useViewState((state) => state.clients);
+  const previewedChange = useViewState((state) => state.previewedChange);
   const { isHidden, failingMachines, highlightPhaseOf, hasTwoSearches, hidesMoveMarks } = useLessonMarks();
-  const isSettled = useView(areMovesSettled);
-  const isSearching = useView((state) => selectUserSearch(state) !== undefined);
-  const displayed = useDisplayedSearch();
-  const answer = useView(selectListedPreview) ?? displayed;
+  const isSettled = useViewState(areMovesSettled);
+  const isSearching = useViewState((state) => selectUserSearch(state) !== undefined);
+  const displayed = useDisplayedAnswer();
+  const answer = useViewState(selectListedPreview) ?? displayed;
   const field = useRef<HTMLElement>(null);
   const table = useRef<HTMLTableElement>(null);
   useRovingTabIndex(table);
@@ -235,7 +235,7 @@ export default function ShardGrid() {
   const troubles = isHidden ? undefined : diagnoseShards(sharded, config.cluster, shops);
   const recentMoves =
     isHidden || hidesMoveMarks || isSettled || isPreviewing ? [] : sinceLastCommand(sharded, sharded.completedMoves);
-  const hasRepair = healingTime({ ...config, shards: sharded.config }) !== undefined;
+  const hasRepair = repairDelayOf({ ...config, shards: sharded.config }) !== undefined;
   const repairs = death && predictRepairs(sharded, config, death.machines);
   const reserved = repairs?.replacements ?? plan?.replacements ?? (isHidden ? [] : sharded.missing);
   const rebuilt = isHidden || isPreviewing ? [] : sinceLastCommand(sharded, sharded.rebuilt);
@@ -243,7 +243,7 @@ export default function ShardGrid() {
   const hasSecond = death !== undefined && death.zone === undefined;
   const { lastIncompleteSearch } = sharded;
   const before =
-    hasTwoSearches && !isPreviewing && lastIncompleteSearch?.number !== answer?.number
+    hasTwoSearches && !isPreviewing && lastIncompleteSearch?.searchNumber !== answer?.searchNumber
       ? lastIncompleteSearch
       : undefined;
   // During a question about the next search, hide the latest search, which could be mistaken for the answer.

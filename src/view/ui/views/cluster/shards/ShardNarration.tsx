@@ -9,7 +9,7 @@ import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { selectSentQuery } from "../../../../store/shards/shownSearch.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
-import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { StoryHeadline } from "../storyPanel/Headline.tsx";
 import { StoryLayout, WhatNextLink } from "../storyPanel/StoryPanel.tsx";
 import { selectListedPreview } from "./useDisplayedSearch.ts";
@@ -27,9 +27,9 @@ function selectSearchStory(state: ViewState): Story | undefined {
 
 /** Includes buttons for the suggested next steps. */
 export function ShardNarration() {
-  const story = useEqualView((state) => selectSearchStory(state) ?? selectShardedStory(state));
-  const areSuggestionsDismissed = useView((state) => state.areSuggestionsDismissed && isShardOverview(state));
-  const showsResultStory = useView((state) => state.resultStory !== undefined);
+  const story = useEqualViewState((state) => selectSearchStory(state) ?? selectShardedStory(state));
+  const areSuggestionsDismissed = useViewState((state) => state.areSuggestionsDismissed && isShardOverview(state));
+  const showsResultStory = useViewState((state) => state.resultStory !== undefined);
   if (story === undefined) return null;
   if (showsResultStory) return <StoryLayout story={story} footer={null} isOfSearch />;
   return <StoryLayout story={story} footer={null} fallback={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
@@ -42,7 +42,7 @@ export function BackToShards() {
 
 /** The short form for embedded pages. */
 export function ShardHeadline() {
-  const story = useEqualView(selectShardedStory);
+  const story = useEqualViewState(selectShardedStory);
   if (story === undefined) return null;
   return <StoryHeadline story={story} />;
 }

@@ -17,7 +17,7 @@ import { isSurvivorLabel, type ShardProblems } from "../../../../narration/shard
 import { getRebuildProgress } from "../../../../narration/shards/shardRepairText.ts";
 import { getShardTerm } from "../../../../store/shards/shardedSelectors.ts";
 import { stableTermHues, type TermHues } from "../../../drawing/figures/termHues.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { RebuildProgress, UnderReplicatedLabel } from "./RebuildIndicators.tsx";
 import { MoveDestination, MovePath } from "./ReplicaMoves.tsx";
 import { ShardReplicaGlyph } from "./ShardReplicaGlyph.tsx";
@@ -61,7 +61,7 @@ function ReplicationLine({ columns, hue, machines, moves, completedMoves, rebuil
   );
 }
 
-interface RowHealing {
+interface RowRepair {
   readonly rebuild: Rebuild | undefined;
   /** The machines chosen for a new replica, in the run or in a what-if preview. */
   readonly reservedMachines: readonly MachineId[];
@@ -79,7 +79,7 @@ interface RowProps {
   /** The machines that fail in the what-if preview. */
   readonly previewedDead: readonly MachineId[];
   /** Undefined if the cluster never replaces lost replicas. */
-  readonly repair: RowHealing | undefined;
+  readonly repair: RowRepair | undefined;
   /** True if `moves` comes from a what-if preview. */
   readonly isPlanned: boolean;
   /** This shard's ongoing or previewed moves. */
@@ -110,7 +110,7 @@ function useSlides(replicas: ShardFrame["replicas"], machines: RowProps["machine
 
 /** Shows the shard's item count, and its term with marks, unless it is under-replicated or cannot accept writes. */
 function ShardState({ shard, frame, problems, repair }: RowProps) {
-  const showsTerm = useView(showsQueriedMarks);
+  const showsTerm = useViewState(showsQueriedMarks);
   if (problems?.blockedReason !== undefined) {
     return (
       <span className="shards-stuck stale-value nowrap">
@@ -119,7 +119,7 @@ function ShardState({ shard, frame, problems, repair }: RowProps) {
     );
   }
   const { quorumHealth } = frame;
-  if (problems !== undefined && repair !== undefined && quorumHealth.connectedVoters < quorumHealth.voters) {
+  if (problems !== undefined && repair !== undefined && quorumHealth.connectedVoters < quorumHealth.voterCount) {
     return <UnderReplicatedLabel shard={shard} strength={quorumHealth} />;
   }
   const running = frame.replicas.filter(({ alive }) => alive);
@@ -159,9 +159,9 @@ export function ShardRow(row: RowProps) {
     children,
   } = row;
   const services = useServices();
-  const leaders = useView(({ allShards }) => allShards?.leaders[shard]);
+  const leaders = useViewState(({ allShards }) => allShards?.leaders[shard]);
   const hues = useMemo(() => stableTermHues(leaders ?? []), [leaders]);
-  const marksQueried = useView(showsQueriedMarks);
+  const marksQueried = useViewState(showsQueriedMarks);
   const { replicas, leader } = frame;
   const openShard = () => services.store.getState().showShard(shard);
   const onClick = ({ target }: MouseEvent) => {

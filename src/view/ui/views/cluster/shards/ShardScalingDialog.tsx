@@ -17,7 +17,7 @@ import { Button } from "../../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../../shared/controls/DialogFrame.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
 import { trackPointer } from "../../../shared/controls/trackPointer.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import "./scaling.css";
 
 const SHARD_COUNTS = [1, 3, 6, 12] as const;
@@ -70,7 +70,7 @@ function useMeasurements(
       setMeasured((previous) => ({ ...previous, [keyOf(capacity, replicaCount)]: capacity }));
     void notifyOnError(services, async () => {
       try {
-        await services.measureStores(config, sizes, record, stop.signal);
+        await services.measureCapacities(config, sizes, record, stop.signal);
       } catch (error) {
         if (!stop.signal.aborted) throw error;
       }
@@ -175,13 +175,13 @@ function ScalingChart({ name, unit, readValue, replicaCount, measured, shownSize
 }
 
 export default function ShardScalingDialog() {
-  const replicaCount = useView((state) => state.config?.cluster.replicaCount ?? 3);
-  const message = useView(({ config }) => config?.cluster.processingCost) || WORK_COSTS.message;
-  const scan = useView(({ config }) => config?.cluster.scanTime) || WORK_COSTS.scan;
+  const replicaCount = useViewState((state) => state.config?.cluster.replicaCount ?? 3);
+  const message = useViewState(({ config }) => config?.cluster.processingCost) || WORK_COSTS.message;
+  const scan = useViewState(({ config }) => config?.cluster.scanTime) || WORK_COSTS.scan;
   const [first] = useState<ShardedClusterSize>({ shards: 6, machines: Math.max(replicaCount, 6) });
   const { measured, progress } = useMeasurements(replicaCount, first);
   const [shownSize, setShownSize] = useState(first);
-  const openDialog = useView((state) => state.openDialog);
+  const openDialog = useViewState((state) => state.openDialog);
   const common = { replicaCount, measured, shownSize, onShow: setShownSize };
   const costs = `A machine takes ${formatDuration(message)} to process a message, and ${formatDuration(scan)} to scan all the data.`;
   return (

@@ -36,9 +36,9 @@ export function createWhatIfAction(previewedChange: HypotheticalChange | undefin
 
 /** True if stopping these machines alone would leave some shard unable to accept writes. */
 function wouldLoseQuorum({ shards }: ShardedClusterFrame, batch: readonly MachineId[]): boolean {
-  return shards.some(({ replicas, quorumHealth: { voters, requiredVoters } }) => {
+  return shards.some(({ replicas, quorumHealth: { voterCount, requiredVoters } }) => {
     const stopped = replicas.filter((copy) => isVotingMember(copy) && batch.some((id) => id === copy.machine));
-    return voters - stopped.length < requiredVoters;
+    return voterCount - stopped.length < requiredVoters;
   });
 }
 
@@ -131,7 +131,7 @@ export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): reado
           {
             id,
             name,
-            perform: (services) => performStoryAction(services, { kind: "give", commands: [first, ...rest] }),
+            perform: (services) => performStoryAction(services, { kind: "sendCommands", commands: [first, ...rest] }),
           },
         ];
   const machineIds = getMachinesInZone(sharded, zone).map(({ id }) => id);
@@ -161,7 +161,10 @@ export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): reado
         name: "Rolling restart by zone",
         note: rollingRestartWarning(sharded, zones),
         perform: (services: AppServices) =>
-          performStoryAction(services, { kind: "give", commands: [{ ...planRestart(services), byZone: true }] }),
+          performStoryAction(services, {
+            kind: "sendCommands",
+            commands: [{ ...planRestart(services), byZone: true }],
+          }),
       },
     ],
     running.length === 0

@@ -8,7 +8,7 @@ import { isSearchOpen } from "../../../../store/search/searchPanel.ts";
 import type { ShardPreview } from "../../../../store/shards/shardPreview.ts";
 import { selectShardPreview, selectUserSearch } from "../../../../store/shards/shownSearch.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 /** Ignores searches that a client skipped because it had too many requests outstanding. */
 function findLatestSearch(answers: readonly MergedAnswer[] | undefined): MergedAnswer | undefined {
@@ -16,24 +16,24 @@ function findLatestSearch(answers: readonly MergedAnswer[] | undefined): MergedA
 }
 
 /** Returns undefined until the chosen search has completed. */
-export function useDisplayedSearch(): MergedAnswer | undefined {
+export function useDisplayedAnswer(): MergedAnswer | undefined {
   const { store } = useServices();
-  const answers = useView((state) => state.sharded?.answers);
-  const userSearch = useView(selectUserSearch);
-  const now = useView((state) => state.virtualNow);
-  const lastSearch = useView((state) => state.sharded?.lastUserSearch);
-  const showsOmission = useView((state) => selectShownWrongAnswer(state)?.isOmitted);
+  const answers = useViewState((state) => state.sharded?.answers);
+  const userSearch = useViewState(selectUserSearch);
+  const now = useViewState((state) => state.virtualNow);
+  const lastSearch = useViewState((state) => state.sharded?.lastUserSearch);
+  const showsOmission = useViewState((state) => selectShownWrongAnswer(state)?.isOmitted);
   // The recent answers may include another query of the same instant, so they are only a fallback.
-  const candidates = userSearch && lastSearch && lastSearch.askedAt > userSearch.at ? answers : [lastSearch];
+  const candidates = userSearch && lastSearch && lastSearch.startedAt > userSearch.at ? answers : [lastSearch];
   const match =
     userSearch &&
     candidates?.findLast(
-      (candidate) => candidate?.client === userSearch.clientId && candidate.askedAt === userSearch.at,
+      (candidate) => candidate?.client === userSearch.clientId && candidate.startedAt === userSearch.at,
     );
   // Frames carry only the last few searches, so save the result of the user's own.
   useEffect(() => {
     const { sent } = store.getState().search;
-    if (match && sent && sent.answer === undefined) store.getState().chooseSentSearch({ ...sent, answer: match });
+    if (match && sent && sent.answer === undefined) store.getState().setSentSearch({ ...sent, answer: match });
   }, [store, match]);
   // Hide the result while the playhead is before the end of the search.
   if (userSearch !== undefined) {

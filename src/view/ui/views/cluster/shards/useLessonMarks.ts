@@ -8,7 +8,7 @@ import {
   type LessonPhase,
   selectLessonProgress,
 } from "../../../../store/lessons/lessonProgress.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { getHighlightedMember } from "../../../teaching/lessons/LessonMarkers.tsx";
 
 /** A scripted crash this soon after a question is taken to be the subject of the question. */
@@ -34,8 +34,8 @@ function measuresNoMoves({ provided = [], ask }: Scene): boolean {
 }
 
 export function useLessonMarks(): LessonMarks {
-  const progress = useView(selectLessonProgress);
-  const script = useView(({ scenario }) => scenario?.inputs.commands) ?? [];
+  const progress = useViewState(selectLessonProgress);
+  const script = useViewState(({ scenario }) => scenario?.inputs.commands) ?? [];
   const stop = progress?.step === "asking" ? getStopTime(progress) : undefined;
   const failingMachines = script.flatMap(({ at, command }) =>
     command.kind === "crash" && stop !== undefined && at > stop && timeBetween(stop, at) <= IMMINENT_CRASH_WINDOW

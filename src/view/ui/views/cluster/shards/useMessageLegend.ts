@@ -27,7 +27,7 @@ function deriveMessageLegend(frame: Frame | undefined): MessageLegend {
     hasVotes: visibleMessages.some(({ shape }) => shape.startsWith("vote") || shape === "handover"),
     hasSnapshotChunks: visibleMessages.some(({ shape }) => shape === "snapshot"),
     maxEntryCount: visibleMessages.reduce(
-      (max, { shape, entries }) => (entries > countLabelThreshold(shape) ? Math.max(max, entries) : max),
+      (max, { shape, entryCount }) => (entryCount > countLabelThreshold(shape) ? Math.max(max, entryCount) : max),
       0,
     ),
   };

@@ -5,7 +5,7 @@ import { LARGE_BADGE_SIZE, placeAnswerBadge } from "../../../../layout/search/an
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { findRecentConflict } from "../../../../narration/leaderless/conflictText.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { useSearchPreview } from "../../../shared/hooks/useSearchPreview.ts";
 import { getAnswerPins, placePins } from "../../../teaching/lessons/replicaPins.ts";
 import { placeConflictTag } from "./conflictTagPlacement.ts";
@@ -23,9 +23,9 @@ interface AnswerBadgeProps {
 /** Hidden from screen readers, because the search panel names the same replica. */
 export default function AnswerBadge({ layout, getLinkLabels }: AnswerBadgeProps): ReactElement | null {
   const preview = useSearchPreview();
-  const progress = useView(selectLessonProgress);
-  const linkLabels = useView(getLinkLabels);
-  const conflict = useView(findRecentConflict);
+  const progress = useViewState(selectLessonProgress);
+  const linkLabels = useViewState(getLinkLabels);
+  const conflict = useViewState(findRecentConflict);
   const replicaId = preview?.answer === undefined || preview.isReplicaChosen ? undefined : preview.replicaId;
   const box = useMemo(() => {
     if (replicaId === undefined) return undefined;

@@ -5,7 +5,7 @@ import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { VersionIcon } from "../../../drawing/productImages/VersionIcon.tsx";
 import { actionById } from "../../../shared/actions/actions.ts";
 import { performAction } from "../../../shared/actions/performAction.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { CONFLICT_TAG_SIZES, placeConflictTag } from "./conflictTagPlacement.ts";
 import { computeTagStyle } from "./tagStyle.ts";
 import "./conflictTag.css";
@@ -15,8 +15,8 @@ import "./conflictTag.css";
  */
 export default function ConflictTag({ layout }: { readonly layout: StageLayout }) {
   const services = useServices();
-  const conflict = useView(findRecentConflict);
-  const cluster = useView(({ config }) => config?.cluster);
+  const conflict = useViewState(findRecentConflict);
+  const cluster = useViewState(({ config }) => config?.cluster);
   const box = placeConflictTag(layout, conflict);
   if (conflict === undefined || cluster === undefined || box === undefined) return null;
   const [first, rest] = formatConflictLabel(conflict);

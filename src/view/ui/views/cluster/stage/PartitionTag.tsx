@@ -4,14 +4,14 @@ import { formatDuration } from "../../../../../base/formatTime.ts";
 import { micros } from "../../../../../base/units.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { formatNames } from "../../../../store/format.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { computeTagStyle } from "./tagStyle.ts";
 
 export function PartitionTag({ layout }: { readonly layout: StageLayout | undefined }) {
-  const partitionedAt = useView((state) => state.partitionedAt);
+  const partitionedAt = useViewState((state) => state.partitionedAt);
   // Round down to a tenth of a second, to avoid rendering on every update.
-  const age = useView(({ virtualNow }) => Math.floor((virtualNow - (partitionedAt ?? 0)) / 100_000) * 100_000);
-  const groups = useView((state) => state.groups);
+  const age = useViewState(({ virtualNow }) => Math.floor((virtualNow - (partitionedAt ?? 0)) / 100_000) * 100_000);
+  const groups = useViewState((state) => state.groups);
   const tag = layout?.partitionLabel;
   if (layout === undefined || tag === undefined || partitionedAt === undefined) return null;
   const sides = groups.map((group) => formatNames(group)).join(" from ");

@@ -2,11 +2,11 @@
 
 import { centreOf } from "../../../../layout/geometry.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { glyphTextMetrics } from "../../../drawing/figures/replicaGlyph.ts";
 
 export function ReplicaOutlines({ layout: { size, sizes, announcedReplicas = [] } }: { readonly layout: StageLayout }) {
-  const name = announcedReplicas.map(({ replicaId }) => `replica ${shownName(replicaId)}, not added yet`).join("; ");
+  const name = announcedReplicas.map(({ replicaId }) => `replica ${displayName(replicaId)}, not added yet`).join("; ");
   return (
     <svg
       className="stage-drawing stage-outlines muted"
@@ -18,7 +18,7 @@ export function ReplicaOutlines({ layout: { size, sizes, announcedReplicas = [] 
         <g key={replicaId}>
           <circle cx={x} cy={y} r={sizes.ringRadius} strokeWidth={2.5} strokeDasharray="0 7" strokeLinecap="round" />
           <text className="bold centred" x={x} y={y} fontSize={glyphTextMetrics(sizes.discRadius).name}>
-            {shownName(replicaId)}
+            {displayName(replicaId)}
           </text>
           {sizes.visibleParts === "words" ? (
             <text className="strong centred" {...centreOf(card)} fontSize={sizes.isTerse ? 13 : 15}>

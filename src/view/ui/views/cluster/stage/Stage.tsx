@@ -19,7 +19,7 @@ import { plural } from "../../../../../base/formatText.ts";
 import { getCompareBlockedReason, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { filterVoters } from "../../../../store/membership/membershipView.ts";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import type { FigureTarget } from "../gestures/figureInput.ts";
 import { Legend, PresenterLegend } from "./Legend.tsx";
 import { offerPressToLesson } from "./lessonPress.ts";
@@ -42,13 +42,13 @@ export function Stage() {
   const { store } = services;
   const [target, setTarget] = useState<FigureTarget>();
   const [isOpen, setOpen] = useState(false);
-  const replicaCount = useView((state) => filterVoters(state.replicas).length);
-  const isLesson = useView((state) => selectLessonProgress(state) !== undefined);
-  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
-  const presentsLesson = useView((state) => state.isPresenting && hasLessonText(state));
-  const isWatched = useView(isPreviewShown);
+  const replicaCount = useViewState((state) => filterVoters(state.replicas).length);
+  const isLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
+  const showsProtocolMarks = useViewState((state) => state.showsProtocolMarks);
+  const presentsLesson = useViewState((state) => state.isPresenting && hasLessonText(state));
+  const isWatched = useViewState(isPreviewShown);
   // The mark of a conflict opens the conflict view, so it is hidden without that view and while a question is open.
-  const hasConflict = useView(
+  const hasConflict = useViewState(
     (state) =>
       state.conflict !== undefined &&
       selectSupports(state, "conflictView") &&

@@ -4,14 +4,14 @@ import { Menu } from "@base-ui/react/menu";
 import { useId, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import type { ReplicaSummary } from "../../../../store/runState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { NARROW_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
 import { FocusFirstMenuItem } from "../../../shared/controls/FocusFirstMenuItem.tsx";
 import { MenuItemLabel } from "../../../shared/controls/MenuItemLabel.tsx";
 import { Submenu } from "../../../shared/controls/Submenu.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
 import type { FigureSelection, FigureTarget } from "../gestures/figureInput.ts";
 import { buildControllerMenu } from "./controllerMenu.ts";
@@ -42,15 +42,15 @@ function menuFor(selection: FigureSelection, state: ViewState, frame: Frame | un
 function selectionName(selection: FigureSelection): string {
   switch (selection.kind) {
     case "replica":
-      return shownName(selection.replicaId);
+      return displayName(selection.replicaId);
     case "link":
-      return `${shownName(selection.from)} – ${shownName(selection.to)}`;
+      return `${displayName(selection.from)} – ${displayName(selection.to)}`;
     case "region":
       return selection.name;
     case "controller":
       return "the controller";
     case "client":
-      return shownName(selection.clientId);
+      return displayName(selection.clientId);
   }
 }
 
@@ -67,7 +67,7 @@ interface StageMenuProps {
 export default function StageMenu({ target, isOpen, onClose }: StageMenuProps) {
   const { store, frames } = useServices();
   // The menu entries depend only on these parts of the state, so React renders again only when one of them changes.
-  useView(
+  useViewState(
     useShallow(({ replicas, disconnectedLinks, config, membership, clients, isPlaying }) => ({
       states: replicas.map(menuStateOf).join(),
       controller: frames.latest?.controller?.status,

@@ -59,7 +59,7 @@ export function buildControllerMenu(
       {
         id: "isolate",
         name: "Isolate",
-        perform: createCommandAction([{ kind: "partition", groups }], { isRouted: true }),
+        perform: createCommandAction([{ kind: "partition", groups }], { namesMachines: true }),
       },
       ...healMenuEntries(state).flat(),
     ],

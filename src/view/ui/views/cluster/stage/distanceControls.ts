@@ -6,8 +6,8 @@ import { type Micros, ZERO } from "../../../../../base/units.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import {
-  assignedDistance,
-  DISTANCE_STEPS,
+  assignedLatency,
+  LATENCY_STEPS,
   latencyToNearestReplica,
   type ReplicaDrag,
 } from "../../../../layout/network/replicaDistances.ts";
@@ -41,10 +41,10 @@ function formatLatency(frame: Frame, drag: ReplicaDrag): string {
  * Entries that move a replica by one step. Moving closer is always allowed, since a scenario file may have set a
  * distance.
  */
-export function distanceMenuEntries(replicaId: ReplicaId, state: ViewState, frame: Frame | undefined): MenuGroup {
+export function latencyMenuEntries(replicaId: ReplicaId, state: ViewState, frame: Frame | undefined): MenuGroup {
   const voters = filterVoters(state.replicas);
   if (frame === undefined || voters.length < 2) return [];
-  const now = state.replicas.find((replica) => replica.replicaId === replicaId)?.conditions.distance ?? ZERO;
+  const now = state.replicas.find((replica) => replica.replicaId === replicaId)?.conditions.extraLatency ?? ZERO;
   const mayLeave = immovableReason(state) === undefined && voters.some((voter) => voter.replicaId === replicaId);
   const entry = (id: string, name: string, extraLatency: Micros | undefined): MenuGroup => {
     if (extraLatency === undefined) return [];
@@ -52,11 +52,11 @@ export function distanceMenuEntries(replicaId: ReplicaId, state: ViewState, fram
     return [commandMenuEntry(id, `${name}: ${latencyText}`, { kind: "distance", replicaId, extra: extraLatency })];
   };
   return [
-    ...entry("further", "Increase latency", mayLeave ? DISTANCE_STEPS.find((step) => step > now) : undefined),
+    ...entry("further", "Increase latency", mayLeave ? LATENCY_STEPS.find((step) => step > now) : undefined),
     ...entry(
       "nearer",
       "Decrease latency",
-      DISTANCE_STEPS.findLast((step) => step < now),
+      LATENCY_STEPS.findLast((step) => step < now),
     ),
   ];
 }
@@ -65,7 +65,7 @@ export function distanceMenuEntries(replicaId: ReplicaId, state: ViewState, fram
 const LABEL_OFFSET = 24;
 
 /** Enables dragging replicas. Returns a function that gives the drag state to draw with a frame. */
-export function attachDistanceDrag(services: AppServices, stage: DragStage, redraw: () => void) {
+export function attachLatencyDrag(services: AppServices, stage: DragStage, redraw: () => void) {
   const { store, frames } = services;
   const { surface, layout } = stage;
   const label = createDragLabel(surface);
@@ -94,7 +94,7 @@ export function attachDistanceDrag(services: AppServices, stage: DragStage, redr
       const reason = immovableReason(state) ?? (isAwaitingGuess(state) ? getLessonPauseReason(state) : undefined);
       if (reason !== undefined) state.notify(reason);
       return reason === undefined && frames.latest !== undefined
-        ? assignedDistance(frames.latest, replicaId)
+        ? assignedLatency(frames.latest, replicaId)
         : undefined;
     },
     onDragMove: showDrag,
@@ -114,7 +114,7 @@ export function attachDistanceDrag(services: AppServices, stage: DragStage, redr
     if (
       drag !== undefined &&
       drag.pointer === undefined &&
-      assignedDistance(frame, drag.replicaId) === drag.extraLatency
+      assignedLatency(frame, drag.replicaId) === drag.extraLatency
     ) {
       drag = undefined;
     }

@@ -19,11 +19,15 @@ function findLastStruckEntry({ replicas, stripIndices }: Frame, replicaId: Repli
 }
 
 /** Returns undefined if the replica shows no such entries or there is no leader. */
-export function buildRollbackQuery(replicaId: ReplicaId, { feed }: ViewState, frame: Frame): WhyQuestion | undefined {
+export function buildRollbackQuery(
+  replicaId: ReplicaId,
+  { eventFeed }: ViewState,
+  frame: Frame,
+): WhyQuestion | undefined {
   const entry = findLastStruckEntry(frame, replicaId);
   const leader = findLiveLeader(frame);
   if (entry === undefined || leader === undefined) return undefined;
-  const loss = feed.find(
+  const loss = eventFeed.find(
     ({ fact }) =>
       fact.kind === "writeLost" && fact.version.term === entry.term && fact.version.logIndex === entry.logIndex,
   );

@@ -208,7 +208,8 @@ function marksOf(frame: Frame, isTooFast: boolean, isDetailed: boolean): readonl
   }
   if (frame.controller) marks.push("inSync");
   else if (frame.membership !== undefined && hasLeader) marks.push("voters");
-  if (replicas.some(({ logCells }) => logCells.some(({ voters }) => voters !== undefined))) marks.push("members");
+  if (replicas.some(({ logCells }) => logCells.some(({ voterCount }) => voterCount !== undefined)))
+    marks.push("members");
   if (hasCoveredCells(frame)) marks.push("covered");
   if (hasMissingCells(withCurrentMembers(frame))) marks.push("lacking");
   if (termsOfCells(frame, "appended").length > 0) marks.push("appended");

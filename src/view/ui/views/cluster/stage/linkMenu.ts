@@ -14,7 +14,7 @@ import { previewClient } from "../../../../controllers/search/search.ts";
 import { createTextQuery, getExampleQueries } from "../../../../controllers/search/searchQueries.ts";
 import type { AppServices } from "../../../../controllers/services.ts";
 import { withScaledLatency } from "../../../../layout/network/linkState.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import {
   blockedSenders,
@@ -62,12 +62,16 @@ function disconnectEntries(from: Address, to: Address, state: ViewState): MenuGr
     return [commandMenuEntry("restore", "Reconnect", ...twoWayLinkCommands("restore", from, to))];
   const single = directions(from, to).map(([a, b]) =>
     blocked.includes(a)
-      ? commandMenuEntry(`restore-${a}`, `Reconnect ${shownName(a)} → ${shownName(b)}`, {
+      ? commandMenuEntry(`restore-${a}`, `Reconnect ${displayName(a)} → ${displayName(b)}`, {
           kind: "restore",
           from: a,
           to: b,
         })
-      : commandMenuEntry(`cut-${a}`, `Disconnect ${shownName(a)} → ${shownName(b)}`, { kind: "cut", from: a, to: b }),
+      : commandMenuEntry(`cut-${a}`, `Disconnect ${displayName(a)} → ${displayName(b)}`, {
+          kind: "cut",
+          from: a,
+          to: b,
+        }),
   );
   return blocked.length === 1
     ? single
@@ -89,7 +93,7 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
     name: "Link settings",
     choices: ends.map(([a, b]) => ({
       id: `tune-${a}`,
-      name: `${shownName(a)} → ${shownName(b)}`,
+      name: `${displayName(a)} → ${displayName(b)}`,
       perform: ({ store }) => store.getState().openLinkSettings(a, b),
     })),
   };
@@ -126,12 +130,12 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
     links.push(
       commandMenuEntry(
         kind,
-        `${kind === "cut" ? "Disconnect from" : "Reconnect to"} ${shownName(home)}`,
+        `${kind === "cut" ? "Disconnect from" : "Reconnect to"} ${displayName(home)}`,
         ...twoWayLinkCommands(kind, clientId, home),
       ),
       ...panelEntries({
         id: "tune",
-        name: `Settings for the link to ${shownName(home)}…`,
+        name: `Settings for the link to ${displayName(home)}…`,
         perform: ({ store }) => store.getState().openLinkSettings(clientId, home),
       }),
     );

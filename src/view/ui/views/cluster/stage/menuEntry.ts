@@ -3,7 +3,7 @@
 import { type Address, CONTROLLER } from "../../../../../base/ids.ts";
 import type { Command } from "../../../../../model/protocol/commands.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
@@ -70,7 +70,7 @@ export function healMenuEntries({ disconnectedLinks }: ViewState): readonly Menu
 
 /** An entry that disconnects or reconnects the link to a replica or to the controller. */
 export function linkEntry(from: Address, to: Address, state: ViewState): MenuEntry {
-  const name = to === CONTROLLER ? "the controller" : shownName(to);
+  const name = to === CONTROLLER ? "the controller" : displayName(to);
   return blockedSenders(from, to, state).length > 0
     ? commandMenuEntry(`restore-${to}`, `Reconnect to ${name}`, ...twoWayLinkCommands("restore", from, to))
     : commandMenuEntry(`cut-${to}`, `Disconnect from ${name}`, ...twoWayLinkCommands("cut", from, to));

@@ -10,7 +10,7 @@ import { openInspector } from "../../../../controllers/inspection/inspector.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";
 import { isInFlight } from "../../../../layout/network/messagePositions.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { identifyMessage } from "../../../../store/inspection/inspectorPanel.ts";
 import { MESSAGE_GLYPHS } from "../../../drawing/figures/messageShapes.ts";
 import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
@@ -57,7 +57,7 @@ function chooseMessageAction(flight: MessageFrame): Pick<MenuEntry, "choices" | 
 /** A message in words: "vote request r1 → r2, 4 ms to go". */
 function describeMessage({ shape, from, to, deliverAt }: MessageFrame, now: Micros): string {
   const remainingText = formatDuration(micros(Math.max(0, deliverAt - now)));
-  return `${MESSAGE_GLYPHS[shape].name} ${shownName(from)} → ${shownName(to)}, ${remainingText} to go`;
+  return `${MESSAGE_GLYPHS[shape].name} ${displayName(from)} → ${displayName(to)}, ${remainingText} to go`;
 }
 
 /** Messages on their way between `a` and `b`, in the order of arrival. */
@@ -95,7 +95,7 @@ export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefi
   ] as const) {
     entries.push({
       id: `next-${from}`,
-      name: `Next message ${shownName(from)} → ${shownName(to)}`,
+      name: `Next message ${displayName(from)} → ${displayName(to)}`,
       choices: actionEntries(
         `next-${from}`,
         (action) => (services) =>

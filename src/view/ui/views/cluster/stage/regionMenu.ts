@@ -38,7 +38,7 @@ function describeRemainingReplicas(region: Region, state: ViewState, cluster: Cl
     findReachableReplicas(health, voter).filter((replica) => voters.includes(replica)),
   );
   const [rest = []] = sides.toSorted((a, b) => b.length - a.length);
-  const countText = `Without it, ${rest.length} of ${health.total} replicas can work together`;
+  const countText = `Without it, ${rest.length} of ${health.voterCount} replicas can work together`;
   const canWrite = sides.map(listReplicaIds).some((ids) => ids.some((id) => health.rules.canAcknowledge(id, ids)));
   // With a controller, the outcome depends on the in-sync set and not on a count.
   if (!electsLeader(cluster))

@@ -15,7 +15,7 @@ import { selectSupports } from "../../../../store/featureSupport.ts";
 import { isVotingMember } from "../../../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../../../store/runState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
-import { distanceMenuEntries } from "./distanceControls.ts";
+import { latencyMenuEntries } from "./distanceControls.ts";
 import { explainRollbackEntries } from "./explainRollback.ts";
 import {
   blockedSenders,
@@ -70,7 +70,7 @@ export function buildReplicaMenu(
     perform: (services) => openInspector(services, { kind: "replica", replicaId }),
   };
   const submenus = [
-    ...submenuEntries("network", "Network", [...links, ...distanceMenuEntries(replicaId, state, frame)]),
+    ...submenuEntries("network", "Network", [...links, ...latencyMenuEntries(replicaId, state, frame)]),
     ...submenuEntries("process", "Process", processEntries(replica, selectClusterKindText(state))),
     ...submenuEntries("disk", "Disk", diskEntries(replicaId)),
     ...submenuEntries("clock", "Clock", clockEntries(replicaId)),
@@ -120,7 +120,7 @@ function slowDownEntries(
   if (!alive || config === undefined || sharded !== undefined) return [];
   const factor = chooseSlowFactor(config, role === "leader");
   // A backlog takes seconds to build, which is minutes in slow motion.
-  const perform = createCommandAction([{ kind: "slow", replicaId, factor }], { isReal: true });
+  const perform = createCommandAction([{ kind: "slow", replicaId, factor }], { playsRealTime: true });
   return [{ id: "slowDown", name: "Slow down", perform }];
 }
 

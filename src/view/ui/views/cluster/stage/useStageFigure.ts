@@ -33,7 +33,7 @@ import { useMatchingPreset } from "../../../shared/hooks/useMatchingPreset.ts";
 import { attachFigureInput, type FigureTarget } from "../gestures/figureInput.ts";
 import { attachPartitionDrag } from "../gestures/partitionDrag.ts";
 import { replayEarlyDrag } from "../gestures/replayEarlyDrag.ts";
-import { attachDistanceDrag } from "./distanceControls.ts";
+import { attachLatencyDrag } from "./distanceControls.ts";
 import { reserveLessonPlaces } from "./lessonPlaces.ts";
 import { offerPressToLesson } from "./lessonPress.ts";
 import { type StageElements, StagePainter } from "./stagePainter.ts";
@@ -98,7 +98,7 @@ class StageController {
   #stops: TabStops | undefined;
   #threatened: ReadonlySet<string> = new Set();
   readonly #painter: StagePainter;
-  #pullIn: ReturnType<typeof attachDistanceDrag> | undefined;
+  #pullIn: ReturnType<typeof attachLatencyDrag> | undefined;
 
   constructor(
     services: AppServices,
@@ -141,7 +141,7 @@ class StageController {
     const { signal } = this.#lifetime;
     const stage = { surface, container, layout: () => this.figure.layout, signal };
     const drawDraft = createPartitionPreview(surface);
-    this.#pullIn = attachDistanceDrag(this.#services, stage, () => this.#painter.draw());
+    this.#pullIn = attachLatencyDrag(this.#services, stage, () => this.#painter.draw());
     attachFigureInput(surface, {
       onOpen,
       onInspect: (message) => this.#inspect(message),
@@ -285,7 +285,7 @@ class StageController {
       following: feature,
       readsLogs: !showsProtocolMarks && progress === undefined && story?.showsLogTerms === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
-      trace: isRevealed ? story?.trace : undefined,
+      trace: isRevealed ? story?.stageMarks : undefined,
     };
   }
 }

@@ -5,7 +5,7 @@ import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { countFailures } from "../../../../../model/protocol/requests/requests.ts";
 import type { ModeResult } from "../../../../../model/protocol/writes/modeCounts.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { describeFailedWrites, summarizeFailedWrites } from "../../../../narration/requests/counterText.ts";
 import { describeModeResult } from "../../../../narration/writes/modeResultText.ts";
 import { MODE_TITLES } from "../../../../store/clusterKind.ts";
@@ -18,7 +18,7 @@ import type { ViewState } from "../../../../store/viewStore.ts";
 import { countLateLosses, selectLossFigures } from "../../../../store/writes/lostWrites.ts";
 import { Tooltip } from "../../../shared/controls/Tooltip.tsx";
 import { observeRow } from "../../../shared/controls/useCollapseLevel.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../../shared/hooks/useComparedModes.ts";
 import { ModeFigures } from "./ModeFigures.tsx";
 import "./counters.css";
@@ -100,17 +100,17 @@ const COUNTERS: readonly Counter[] = [
 ];
 
 function CounterItem({ counter }: { readonly counter: Counter }) {
-  const value = useView(counter.value);
-  const omittedNames = useView((state) =>
+  const value = useViewState(counter.value);
+  const omittedNames = useViewState((state) =>
     counter.omitsIsolated ? formatList(selectDrillResult(state)?.isolatedClients ?? []) : "",
   );
-  const meaning = useView((state) =>
+  const meaning = useViewState((state) =>
     omittedNames === ""
       ? (counter.detail?.(state) ?? counter.meaning)
       : `${counter.meaning} The drill leaves out ${omittedNames}.`,
   );
-  const parts = useView((state) => counter.describeParts?.(state));
-  const openDialog = useView((state) => state.openDialog);
+  const parts = useViewState((state) => counter.describeParts?.(state));
+  const openDialog = useViewState((state) => state.openDialog);
   if (value === undefined) return null;
   const { list } = counter;
   const name = value === 1 ? (counter.singular ?? counter.name) : counter.name;
@@ -141,21 +141,23 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
 
 /** Clicking this counter opens the list of the writes that it counts. */
 function LostCounter() {
-  const { lost, omittedLate, atRisk } = useView(useShallow(selectLossFigures));
+  const { lost, omittedLate, atRisk } = useViewState(useShallow(selectLossFigures));
   // The shard overview does not know which replicas hold the writes.
-  const holders = useView((state) =>
+  const holders = useViewState((state) =>
     isShardOverview(state)
       ? ""
       : formatList(
           state.replicas.flatMap(({ replicaId, doomedCount }) =>
-            doomedCount > 0 || state.stranded?.holders.includes(replicaId) ? [shownName(replicaId)] : [],
+            doomedCount > 0 || state.stranded?.holders.includes(replicaId) ? [displayName(replicaId)] : [],
           ),
         ),
   );
-  const openDialog = useView((state) => state.openDialog);
-  const lateLosses = useView(countLateLosses);
-  const isRestored = useView(({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined);
-  const isWarned = useView(({ shownStory }) => shownStory?.warnsOfLoss === true);
+  const openDialog = useViewState((state) => state.openDialog);
+  const lateLosses = useViewState(countLateLosses);
+  const isRestored = useViewState(
+    ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
+  );
+  const isWarned = useViewState(({ shownStory }) => shownStory?.warnsOfLoss === true);
   const isOnlyAtRisk = lost === 0 && (atRisk > 0 || isWarned);
   const count = isOnlyAtRisk ? atRisk : lost;
   const isNothingLost = count === 0 && !isOnlyAtRisk;
@@ -200,7 +202,7 @@ function LostCounter() {
 /** A click opens the details of all modes. */
 function ModeCounter({ result }: { readonly result: ModeResult }): ReactNode {
   const { mode, replay } = result;
-  const openDialog = useView((state) => state.openDialog);
+  const openDialog = useViewState((state) => state.openDialog);
   return (
     <Tooltip text={describeModeResult(result)}>
       <button type="button" className="counters-mode rounded" onClick={() => openDialog({ kind: "verdicts" })}>
@@ -231,7 +233,7 @@ function keepCountersInside(cell: HTMLElement): () => void {
 export default function PresentedCounters(): ReactNode {
   const modes = useComparedModes();
   const isSplit = modes.length > 0;
-  const relevant = useView(
+  const relevant = useViewState(
     useShallow(({ peaks }) => COUNTERS.filter(({ peak }) => peak === undefined || peaks[peak] > 0)),
   );
   const cell = useRef<HTMLElement>(null);

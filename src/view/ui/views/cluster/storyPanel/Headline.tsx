@@ -1,7 +1,7 @@
 /** The story of the run as a headline: what happened, why, the next question, and a button that answers it. */
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { type Story, type StoryButton, selectStory } from "../../../../narration/selectStory.ts";
-import { useEqualView, useServices } from "../../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices } from "../../../shared/hooks/appContext.ts";
 import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
 
 function StepButton({
@@ -21,16 +21,16 @@ function StepButton({
 
 /** The story of a run as a headline, with a button for the next step. */
 export function StoryHeadline({ story }: { readonly story: Story }) {
-  const { sentence, reason, secondaryButton, question, step, note } = story;
+  const { headline, reason, secondaryButton, question, button, note } = story;
   usePublishStory(story);
   return (
     <div className="headline stack justify-start grow scroll-y">
-      <h2 className="headline-sentence bold balanced">{sentence}</h2>
+      <h2 className="headline-sentence bold balanced">{headline}</h2>
       <p className="headline-reason">
         {reason} {secondaryButton === undefined ? null : <StepButton step={secondaryButton} className="link-button" />}
       </p>
       {question === undefined ? null : <p className="strong">{question}</p>}
-      {step === undefined ? null : <StepButton step={step} className="button" />}
+      {button === undefined ? null : <StepButton step={button} className="button" />}
       {note === undefined ? null : <p>{note}</p>}
     </div>
   );
@@ -38,5 +38,5 @@ export function StoryHeadline({ story }: { readonly story: Story }) {
 
 /** The headline for an unsharded cluster. */
 export function Headline() {
-  return <StoryHeadline story={useEqualView(selectStory)} />;
+  return <StoryHeadline story={useEqualViewState(selectStory)} />;
 }

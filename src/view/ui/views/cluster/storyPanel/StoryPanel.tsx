@@ -6,7 +6,7 @@ import { type Story, type StoryButton, selectStory } from "../../../../narration
 import { formatShortcut } from "../../../shared/actions/performAction.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
 import { FirstLessonLink } from "../../../teaching/lessons/FirstLessonLink.tsx";
 import { useRealRunView } from "../../../teaching/whatIf/useRealRunView.ts";
@@ -40,7 +40,7 @@ interface StoryLayoutProps {
 /** A story with its next step. On a phone, the sentence is above the stage and the button below it. */
 export function StoryLayout({ story, footer, fallback, isOfSearch = false }: StoryLayoutProps) {
   const services = useServices();
-  const { sentence, reason, secondaryButton, question, step, note, alternativeButton } = story;
+  const { headline, reason, secondaryButton, question, button: step, note, alternativeButton } = story;
   // Such a note only points to the search panel's tabs, which are in sight.
   const isNoteRedundant = isOfSearch && step === undefined && alternativeButton === undefined;
   const linkTo = (button: StoryButton | undefined) =>
@@ -50,12 +50,12 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
         <LinkButton onPress={() => performStoryAction(services, button.action)}>{button.label}</LinkButton>
       </>
     );
-  usePublishStory(fallback === undefined ? story : { sentence, reason, warnsOfLoss: story.warnsOfLoss });
+  usePublishStory(fallback === undefined ? story : { headline, reason, warnsOfLoss: story.warnsOfLoss });
   return (
     <section className="steps" aria-label="What happens" ref={keepTextFitted}>
       <div className="steps-narration">
         <WhatIfAnswer title="steps-sentence" detail="steps-reason">
-          <h2 className="steps-sentence">{sentence}</h2>
+          <h2 className="steps-sentence">{headline}</h2>
           <p className="steps-reason">
             {reason}
             {linkTo(secondaryButton)}
@@ -64,8 +64,10 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
       </div>
       {fallback ?? (
         <div className="steps-next" data-of-search={isOfSearch ? "" : undefined}>
-          {step?.action.kind === "again" ? <StoryWhatIf causeAt={step.action.at} question={question} /> : null}
-          {question === undefined || step?.action.kind === "again" ? null : (
+          {step?.action.kind === "replayWithQuorum" ? (
+            <StoryWhatIf causeAt={step.action.at} question={question} />
+          ) : null}
+          {question === undefined || step?.action.kind === "replayWithQuorum" ? null : (
             <p className="steps-question">{question}</p>
           )}
           {step === undefined ? null : (
@@ -94,8 +96,8 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
 /** The story of the run and its next step. */
 export function StoryPanel() {
   const story = useRealRunView(selectStory);
-  const isFresh = useView(({ undoRuns, scenario }) => undoRuns.length === 0 && scenario === undefined);
-  const areSuggestionsDismissed = useView((state) => state.areSuggestionsDismissed);
+  const isFresh = useViewState(({ undoRuns, scenario }) => undoRuns.length === 0 && scenario === undefined);
+  const areSuggestionsDismissed = useViewState((state) => state.areSuggestionsDismissed);
   const footer = isFresh ? <FirstLessonLink /> : null;
   return (
     <StoryLayout story={story} footer={footer} fallback={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />

@@ -14,17 +14,17 @@ const MAX_DETAILED_SHARDS = 8;
 interface ShardLegendProps {
   readonly scene: MapScene;
   readonly search: ShardMapSearch | undefined;
-  readonly shards: number;
+  readonly shardCount: number;
   /** True if a text column does not fit beside the map. */
   readonly isCramped: boolean;
 }
 
-export function ShardLegend({ scene, search, shards, isCramped }: ShardLegendProps) {
+export function ShardLegend({ scene, search, shardCount, isCramped }: ShardLegendProps) {
   useStore(scene.store, (state) => state.version);
-  const isBrief = isCramped || shards > MAX_DETAILED_SHARDS;
+  const isBrief = isCramped || shardCount > MAX_DETAILED_SHARDS;
   return (
     <ul className="map-key large" aria-label="Shards on the map" data-short={isBrief ? "" : undefined}>
-      {Array.from({ length: shards }, (_, shard) => {
+      {Array.from({ length: shardCount }, (_, shard) => {
         const isProbed = search?.probedShards.includes(shard);
         const colour = shardColour(shard);
         const paint = isProbed === false ? {} : { background: colour, color: SHARD_TEXT_COLOUR };

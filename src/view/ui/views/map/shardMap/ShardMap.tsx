@@ -14,7 +14,7 @@ import { CRAMPED_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT } from "../../../share
 import { ClockedSection } from "../../../shared/controls/ClockedSection.tsx";
 import { CloseViewButton } from "../../../shared/controls/CloseViewButton.tsx";
 import { useDigitKeys } from "../../../shared/controls/useDigitKeys.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
 import { NprobeControl } from "../../cluster/shards/NprobeControl.tsx";
 import { CompactCluster } from "../../parts/compactCluster/CompactCluster.tsx";
@@ -47,9 +47,9 @@ function MapCommands() {
 }
 
 /** The query text if this answer belongs to a search in the lesson's script. Otherwise empty. */
-function scriptedQueryText({ scenario }: ViewState, { client, askedAt }: MergedAnswer): string {
+function scriptedQueryText({ scenario }: ViewState, { client, startedAt }: MergedAnswer): string {
   const texts = (scenario?.inputs.commands ?? []).flatMap(({ at, command }) =>
-    command.kind === "search" && command.client === client && at === askedAt ? (command.text ?? []) : [],
+    command.kind === "search" && command.client === client && at === startedAt ? (command.text ?? []) : [],
   );
   return texts[0] ?? "";
 }
@@ -59,12 +59,12 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const renderer = useMemo(() => new ShardMapRenderer(scene), [scene]);
   const showsList = useStore(scene.store, (state) => state.showsList);
   useStore(scene.store, (state) => state.version);
-  const config = useView(({ sharded }) => sharded?.config);
-  const isUserSearch = useView(isQueryMapped);
-  const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
-  const isScene = useView((state) => isInLesson && isSceneOnMap(state));
+  const config = useViewState(({ sharded }) => sharded?.config);
+  const isUserSearch = useViewState(isQueryMapped);
+  const isInLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
+  const isScene = useViewState((state) => isInLesson && isSceneOnMap(state));
   // The search would give away the answer to a question of a lesson.
-  const isHidden = useView(hasOpenQuestion);
+  const isHidden = useViewState(hasOpenQuestion);
   const answer = useMappedSearch();
   const nprobe = config?.nprobe;
   const search = useMemo(
@@ -72,7 +72,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
     [answer, isHidden, nprobe],
   );
   const isBySimilarity = config?.by === "nearness";
-  const scriptedQuery = useView((state) =>
+  const scriptedQuery = useViewState((state) =>
     isInLesson && search !== undefined ? scriptedQueryText(state, search.answer) : "",
   );
   const hasShardLegend = isScene && isBySimilarity;
@@ -89,7 +89,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const body = useRef<HTMLDivElement>(null);
   // A lesson's text is beside the map, whereas a presentation's is below it.
   const isNarrow = useMediaQuery(
-    useView(({ isPresenting }) => (isPresenting ? `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}` : CRAMPED_VIEWPORT)),
+    useViewState(({ isPresenting }) => (isPresenting ? `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}` : CRAMPED_VIEWPORT)),
   );
   const isCramped = useColumnOverflow(body) || isNarrow;
   const digits = isBySimilarity && !isInLesson ? "Keys 1 to 9 set how many shards a search queries." : "";
@@ -131,10 +131,10 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
           </>
         )}
         {hasShardLegend ? (
-          <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isCramped={isCramped} />
+          <ShardLegend scene={scene} search={search} shardCount={config?.count ?? 0} isCramped={isCramped} />
         ) : null}
         <ShardMapFooter scene={scene} search={search} isBySimilarity={isBySimilarity} hasShardLegend={hasShardLegend} />
-        <ShardMapList scene={scene} search={search} shards={config?.count ?? 0} />
+        <ShardMapList scene={scene} search={search} shardCount={config?.count ?? 0} />
       </div>
     </ClockedSection>
   );

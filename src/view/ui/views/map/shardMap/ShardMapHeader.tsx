@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { capitalize } from "../../../../../base/formatText.ts";
 import { formatShardMapTitle, type ShardMapSearch } from "../../../../narration/shards/shardMapText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { MapHeader, MapHint } from "../MapHeader.tsx";
 import type { MapScene } from "../mapScene.ts";
 import { activeDroppedMarker } from "../queryOverlay.ts";
@@ -41,8 +41,8 @@ function LessonSearchSummary({ search, text }: { readonly search: ShardMapSearch
 }
 
 export function ShardMapHeader({ scene, search, isBySimilarity, isInLesson, scriptedQuery }: ShardMapHeaderProps) {
-  const query = useView((state) => state.query);
-  const mappedQuery = useView(isQueryMapped) ? query : undefined;
+  const query = useViewState((state) => state.query);
+  const mappedQuery = useViewState(isQueryMapped) ? query : undefined;
   const droppedMarker = useStore(scene.store, (state) => state.droppedMarker);
   const isDroppedPoint = activeDroppedMarker({ query, droppedMarker }) !== undefined;
   const searcher = search === undefined ? "" : `${capitalize(formatClientName(search.answer.client))} searched. `;

@@ -18,15 +18,15 @@ const MAX_LISTED_LOST_ITEMS = 20;
 
 interface ShardItems {
   itemCount: number;
-  readonly lostPositions: number[];
+  readonly lostIndices: number[];
 }
 
-function itemsOf(model: MapModel, shards: number): readonly ShardItems[] {
-  const itemsByShard = Array.from({ length: shards }, (): ShardItems => ({ itemCount: 0, lostPositions: [] }));
-  for (const [position, code] of model.itemStatesOf("all").entries()) {
-    const items = itemsByShard[model.shards?.[position] ?? 0];
-    if (code === 0 || items === undefined) continue;
-    if (code === LOST_CODE) items.lostPositions.push(position);
+function tallyItems(model: MapModel, shards: number): readonly ShardItems[] {
+  const itemsByShard = Array.from({ length: shards }, (): ShardItems => ({ itemCount: 0, lostIndices: [] }));
+  for (const [itemIndex, stateCode] of model.itemStatesOf("all").entries()) {
+    const items = itemsByShard[model.shardByItem?.[itemIndex] ?? 0];
+    if (stateCode === 0 || items === undefined) continue;
+    if (stateCode === LOST_CODE) items.lostIndices.push(itemIndex);
     else items.itemCount += 1;
   }
   return itemsByShard;
@@ -40,9 +40,9 @@ interface ItemRowProps {
 
 function ItemRow({ scene, id, state }: ItemRowProps) {
   const { model } = scene;
-  const position = model.positions.get(id);
+  const itemIndex = model.indexById.get(id);
   const runSearch = () => {
-    if (position !== undefined) searchFromMap(scene, { kind: "item", position });
+    if (itemIndex !== undefined) searchFromMap(scene, { kind: "item", position: itemIndex });
   };
   return (
     <li>
@@ -51,7 +51,7 @@ function ItemRow({ scene, id, state }: ItemRowProps) {
         className="map-item row full-width text-main small-font rounded tap-target pad-x-1"
         onClick={runSearch}
       >
-        <span className="map-item-name truncate grow">{model.payloads[position ?? -1]?.name ?? id}</span>{" "}
+        <span className="map-item-name truncate grow">{model.payloads[itemIndex ?? -1]?.name ?? id}</span>{" "}
         <span className="muted">{state}</span>
       </button>
     </li>
@@ -61,16 +61,16 @@ function ItemRow({ scene, id, state }: ItemRowProps) {
 interface ShardMapListProps {
   readonly scene: MapScene;
   readonly search: ShardMapSearch | undefined;
-  readonly shards: number;
+  readonly shardCount: number;
 }
 
-export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
+export function ShardMapList({ scene, search, shardCount }: ShardMapListProps) {
   const services = useServices();
   const { model } = scene;
   return (
     <section className="map-list column gap-1 box pad-y-2 pad-x-3" aria-label="Shard list">
       <ul className="scroll-y grow">
-        {itemsOf(model, shards).map(({ itemCount, lostPositions }, shard) => (
+        {tallyItems(model, shardCount).map(({ itemCount, lostIndices }, shard) => (
           <li key={shardName(shard)}>
             <button
               type="button"
@@ -81,7 +81,7 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
               <b>{shardName(shard)}</b>{" "}
               <span className="grow">
                 {plural(itemCount, "item")}
-                {lostPositions.length === 0 ? "" : `, ${formatCount(lostPositions.length)} lost`}
+                {lostIndices.length === 0 ? "" : `, ${formatCount(lostIndices.length)} lost`}
               </span>{" "}
               {search === undefined ? null : <span className="muted">{describeShardProbe(shard, search)}</span>}
             </button>
@@ -96,8 +96,8 @@ export function ShardMapList({ scene, search, shards }: ShardMapListProps) {
                   />
                 ) : null,
               )}
-              {lostPositions.slice(0, MAX_LISTED_LOST_ITEMS).map((position) => (
-                <ItemRow key={`lost ${position}`} scene={scene} id={model.ids[position] ?? ""} state="lost" />
+              {lostIndices.slice(0, MAX_LISTED_LOST_ITEMS).map((itemIndex) => (
+                <ItemRow key={`lost ${itemIndex}`} scene={scene} id={model.ids[itemIndex] ?? ""} state="lost" />
               ))}
             </ul>
           </li>

@@ -49,8 +49,8 @@ interface RegionName {
   readonly categories: string;
 }
 
-function inRegions({ shards }: MapModel, points: readonly AreaPoint[]): readonly RegionPoint[] {
-  return points.map(({ x, y, position }) => ({ x, y, region: shards?.[position] ?? 0 }));
+function inRegions({ shardByItem }: MapModel, points: readonly AreaPoint[]): readonly RegionPoint[] {
+  return points.map(({ x, y, position }) => ({ x, y, region: shardByItem?.[position] ?? 0 }));
 }
 
 function discSize({ width, uiScale }: MapPaintContext): number {
@@ -73,7 +73,7 @@ function topCategories(model: MapModel, positions: readonly number[], minFractio
 /** The two most frequent categories of a shard, as in "tents, jackets, …". */
 export function describeShardCategories(model: MapModel, shard: number): string {
   const allPositions = Array.from({ length: model.size }, (_, position) => position);
-  const shardPositions = allPositions.filter((position) => model.shards?.[position] === shard);
+  const shardPositions = allPositions.filter((position) => model.shardByItem?.[position] === shard);
   const categories = topCategories(model, shardPositions, 1 / 8);
   return (categories.length > 2 ? [...categories.slice(0, 2), "…"] : categories).join(", ");
 }
@@ -145,7 +145,7 @@ export class ShardMapRenderer implements MapRenderer {
     const { search, isUserSearch = false, isBySimilarity = true, isZoomedOut = false } = state ?? {};
     const { query } = services.store.getState();
     const highlights = (search?.nearest ?? []).flatMap((neighbour): readonly HighlightedItem[] => {
-      const position = model.positions.get(neighbour.id);
+      const position = model.indexById.get(neighbour.id);
       if (position === undefined) return [];
       const tone = neighbour.fault === undefined || neighbour.fault === "notAsked" ? "ink" : "amberText";
       // Hash sharding has no regions, so add the shard's letter to the name.
@@ -154,7 +154,7 @@ export class ShardMapRenderer implements MapRenderer {
         : `${model.nameAt(position)} (${shardName(neighbour.shard)})`;
       return [{ position, name, note: describeNeighbourFault(neighbour), tone }];
     });
-    const item = isUserSearch && query.itemId !== undefined ? model.positions.get(query.itemId) : undefined;
+    const item = isUserSearch && query.itemId !== undefined ? model.indexById.get(query.itemId) : undefined;
     const itemPoint = item === undefined ? undefined : itemCoordinates(model, item);
     const queryPoint = isUserSearch && droppedMarker?.vector === query.vector ? droppedMarker : itemPoint;
     // A text query has no position until its results arrive.
@@ -201,7 +201,7 @@ export class ShardMapRenderer implements MapRenderer {
   }
 
   noteOf(model: MapModel, position: number): string {
-    const shard = shardName(model.shards?.[position] ?? 0);
+    const shard = shardName(model.shardByItem?.[position] ?? 0);
     const itemState = model.itemStateAt("all", position);
     // An item can be deleted while the pointer is on it.
     return itemState === "held"

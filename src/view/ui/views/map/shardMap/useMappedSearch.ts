@@ -4,8 +4,8 @@ import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.t
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { selectSentQuery, selectShardPreview, selectUserSearch } from "../../../../store/shards/shownSearch.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
-import { useDisplayedSearch } from "../../cluster/shards/useDisplayedSearch.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
+import { useDisplayedAnswer } from "../../cluster/shards/useDisplayedSearch.ts";
 
 const MIN_DISPLAY_MS = 4_000;
 
@@ -17,8 +17,8 @@ export function isQueryMapped(state: ViewState): boolean {
 
 /** Keeps each client's search on screen long enough to read, since there can be many per second. */
 function useThrottledSearch(): MergedAnswer | undefined {
-  const latest = useDisplayedSearch();
-  const isChanging = useView((state) => state.isPlaying && selectUserSearch(state) === undefined);
+  const latest = useDisplayedAnswer();
+  const isChanging = useViewState((state) => state.isPlaying && selectUserSearch(state) === undefined);
   const [heldSearch, setHeldSearch] = useState(latest);
   const heldSince = useRef(performance.now());
   const isHolding =
@@ -37,6 +37,6 @@ function useThrottledSearch(): MergedAnswer | undefined {
 
 export function useMappedSearch(): MergedAnswer | undefined {
   const sentSearch = useThrottledSearch();
-  const preview = useView(selectShardPreview);
-  return useView((state) => isQueryMapped(state) && selectSentQuery(state) === undefined) ? preview : sentSearch;
+  const preview = useViewState(selectShardPreview);
+  return useViewState((state) => isQueryMapped(state) && selectSentQuery(state) === undefined) ? preview : sentSearch;
 }

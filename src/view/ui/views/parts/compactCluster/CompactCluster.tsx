@@ -2,7 +2,7 @@
 import { type CSSProperties, Fragment, memo, type ReactNode, useRef } from "react";
 import { type Address, isReplica, type ReplicaId } from "../../../../../base/ids.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
-import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useHighlightedMember } from "../../../teaching/lessons/LessonMarkers.tsx";
 import { type ClusterMember, listMachineMembers, listReplicaMembers } from "./clusterMembers.ts";
 import { divideIntoSides } from "./clusterSides.ts";
@@ -35,7 +35,7 @@ function Caption({ member: { kind, name, shape, role, term, faults } }: { readon
 /** Follows the store instead of the frames, so that it adds nothing to the cost of a frame. */
 function useSides(): readonly (readonly ClusterMember[])[] {
   const { frames } = useServices();
-  return useEqualView((state) => {
+  return useEqualViewState((state) => {
     const { sharded } = state;
     if (sharded !== undefined && isShardOverview(state))
       return divideIntoSides(listMachineMembers(sharded), sharded.disconnectedLinks);
@@ -50,7 +50,7 @@ function countStyle(count: number): CSSProperties & { readonly "--count": number
 
 export const CompactCluster = memo(function CompactCluster({ detail, figure }: ReplicaDetails): ReactNode {
   const sides = useSides();
-  const view = useView(({ view }) => view);
+  const view = useViewState(({ view }) => view);
   const highlighted = useHighlightedMember();
   const movedFocus = useRef<Address>(undefined);
   const renderMember = (member: ClusterMember): ReactNode => {

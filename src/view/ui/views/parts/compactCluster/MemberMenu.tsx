@@ -5,7 +5,7 @@ import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { summarizeMachines } from "../../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { buildMachineMenu, rollingRestartWarning } from "../../cluster/shards/machineMenus.ts";
 import { buildControllerMenu } from "../../cluster/stage/controllerMenu.ts";
 import type { MenuGroup } from "../../cluster/stage/menuEntry.ts";
@@ -40,7 +40,7 @@ interface MemberMenuProps {
 export default function MemberMenu({ member, button, viaKeyboard, onClose }: MemberMenuProps): ReactNode {
   const { store, frames } = useServices();
   // Any other change that affects the entries also changes `member`.
-  useView(({ sharded, disconnectedLinks }) => (sharded?.disconnectedLinks ?? disconnectedLinks).length);
+  useViewState(({ sharded, disconnectedLinks }) => (sharded?.disconnectedLinks ?? disconnectedLinks).length);
   return (
     <MenuEntryList
       name={member.kind === "controller" ? "the controller" : member.name}

@@ -7,7 +7,7 @@ import { getInSyncStatus } from "../../../../../model/protocol/controller/inSync
 import type { Frame, ShardedClusterFrame, ShardFrame } from "../../../../../model/protocol/frame.ts";
 import type { ReplicaFrame } from "../../../../../model/protocol/replication/replicaFrame.ts";
 import { machineName, shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../../../names/shownNames.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import {
   CONDITION_LABELS,
   findGroup,
@@ -93,7 +93,7 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
   return {
     id,
     kind: "replica",
-    name: shownName(id),
+    name: displayName(id),
     shape: shapeOfRole(replica),
     hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
     role: describeRole(replica, frame),

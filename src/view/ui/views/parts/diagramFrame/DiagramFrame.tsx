@@ -6,7 +6,7 @@ import { isLessonOpen, selectSceneDiagram } from "../../../../store/lessons/less
 import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
 import { ClockedSection } from "../../../shared/controls/ClockedSection.tsx";
 import { CloseViewButton } from "../../../shared/controls/CloseViewButton.tsx";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { CompactCluster, type ReplicaDetails } from "../compactCluster/CompactCluster.tsx";
 import "./diagramFrame.css";
 
@@ -33,12 +33,12 @@ function useIsScrollable(region: RefObject<HTMLElement | null>): boolean {
 }
 
 export function DiagramFrame({ name, title, note, detail, figure, children }: DiagramFrameProps) {
-  const isScene = useView((state) => selectSceneDiagram(state) === state.view);
+  const isScene = useViewState((state) => selectSceneDiagram(state) === state.view);
   const region = useRef<HTMLElement>(null);
   const isScrollable = useIsScrollable(region);
   // A lesson keeps the focus on its own text, also in the render between a diagram's scene and the next picture.
   const takesFocus = useRef(
-    useView((state) => !isLessonOpen(state) && !isLessonLoading(state) && !isPuzzleOpen(state)),
+    useViewState((state) => !isLessonOpen(state) && !isLessonLoading(state) && !isPuzzleOpen(state)),
   );
   useEffect(() => {
     if (takesFocus.current) region.current?.focus({ preventScroll: true });

@@ -22,7 +22,7 @@ export function DiagramStory({ note, children, ...story }: DiagramStoryProps) {
       data-withheld={shownStory === story ? undefined : ""}
     >
       <div className="diagram-story-text flex-none">
-        <h2 className="diagram-story-title bold balanced no-focus-ring">{shownStory.sentence}</h2>
+        <h2 className="diagram-story-title bold balanced no-focus-ring">{shownStory.headline}</h2>
         <p className="muted">{shownStory.reason}</p>
       </div>
       {story.question === undefined ? null : <p className="diagram-story-question strong">{story.question}</p>}

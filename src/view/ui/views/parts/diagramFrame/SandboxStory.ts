@@ -3,7 +3,7 @@ import type { ShownStory } from "../../../../store/notices/noticeState.ts";
 import { useCurrentStory } from "../../../shared/hooks/diagramLag.ts";
 import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
 
-export function SandboxStory({ story: { sentence, reason } }: { readonly story: ShownStory }): null {
-  usePublishStory(useCurrentStory({ sentence, reason }));
+export function SandboxStory({ story: { headline, reason } }: { readonly story: ShownStory }): null {
+  usePublishStory(useCurrentStory({ headline, reason }));
   return null;
 }

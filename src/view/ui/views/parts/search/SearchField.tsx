@@ -8,7 +8,7 @@ import { isSearchedByItem, selectDataset } from "../../../../controllers/search/
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useSearchFocus } from "../../../shared/controls/useSearchFocus.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useDebouncedQuery } from "./useDebouncedQuery.ts";
 
 export const SearchByItem = lazyComponent(
@@ -67,9 +67,9 @@ interface SearchFieldProps {
 
 function TextQueryField({ ref, id, focusRequests = 0, showsLabel, describedBy, names }: SearchFieldProps) {
   const services = useServices();
-  const dataset = useView(selectDataset);
+  const dataset = useViewState(selectDataset);
   const isColour = dataset === "colours";
-  const query = useView((state) => state.query);
+  const query = useViewState((state) => state.query);
   const { text: queryText, label, problem } = query;
   const [typed, type] = useDebouncedQuery();
   const text = typed ?? (showsLabel === true && queryText === "" ? label : queryText);
@@ -143,8 +143,8 @@ function TextQueryField({ ref, id, focusRequests = 0, showsLabel, describedBy, n
 
 /** Accepts text or a colour, or an item if the embedder of imported vectors is unknown. */
 export function SearchField(props: SearchFieldProps) {
-  const dataset = useView(selectDataset);
-  return useView(isSearchedByItem) && isImportedDataset(dataset) ? (
+  const dataset = useViewState(selectDataset);
+  return useViewState(isSearchedByItem) && isImportedDataset(dataset) ? (
     <SearchByItem data={dataset} focusRequests={props.focusRequests ?? 0} isCompact={props.names !== undefined} />
   ) : (
     <TextQueryField {...props} />

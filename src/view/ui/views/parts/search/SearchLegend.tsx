@@ -4,7 +4,7 @@
 import "./searchLegend.css";
 import { ArrowDown, ArrowUp, ChevronDown, ChevronUp, Hourglass, TriangleAlert, X } from "lucide-react";
 import { isLossMark, type SearchMark } from "../../../../store/search/searchTable.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../shared/hooks/appContext.ts";
 
 export const MARK_NAMES: Record<SearchMark, string> = {
   missing: "missing",
@@ -113,7 +113,7 @@ interface SearchLegendProps {
 
 /** The meaning of the marks that are in the table of answers now, and whether they will disappear. */
 export function SearchLegend({ marks, moves, answeringCount, askedCount }: SearchLegendProps) {
-  const isReembedding = useView(({ embedding }) => embedding !== undefined && embedding.remainingItems > 0);
+  const isReembedding = useViewState(({ embedding }) => embedding !== undefined && embedding.remainingItems > 0);
   if (marks.length === 0 && !moves.hasMoved)
     return <p className="note">{describeAgreement(answeringCount, askedCount)}</p>;
   const sentences = explainMarks(marks, isReembedding);

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from "react";
 import { setTextQuery } from "../../../../controllers/search/search.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 const DEBOUNCE_MS = 300;
 
@@ -15,7 +15,7 @@ interface QueryDraft {
 /** Returns the unsubmitted text and its setter. The text is submitted on Enter, or after a pause. */
 export function useDebouncedQuery() {
   const services = useServices();
-  const query = useView((state) => state.query);
+  const query = useViewState((state) => state.query);
   const [draft, setTyped] = useState<QueryDraft>();
   const [lastQuery, setSeen] = useState(query);
   if (lastQuery !== query) {

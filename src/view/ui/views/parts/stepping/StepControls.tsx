@@ -10,22 +10,22 @@ import type { ViewState } from "../../../../store/viewStore.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
-import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
   const services = useServices();
-  const { question, step } = useEqualView(selectItemSuggestion) ?? {};
-  if (step?.action.kind !== "give") return null;
-  const [first, ...extraCommands] = step.action.commands;
+  const { question, button } = useEqualViewState(selectItemSuggestion) ?? {};
+  if (button?.action.kind !== "sendCommands") return null;
+  const [first, ...extraCommands] = button.action.commands;
   const perform = (): void => {
     onDone();
-    void dispatchCommand(services, first, { extraCommands, name: step.label });
+    void dispatchCommand(services, first, { extraCommands, name: button.label });
   };
   return (
     <div className="row justify-between">
       <p className="strong">{question}</p>
       <Button className="flex-none" onClick={perform}>
-        {step.label}
+        {button.label}
       </Button>
     </div>
   );
@@ -40,13 +40,13 @@ function offersAllSteps(state: ViewState): boolean {
 
 export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }): ReactNode {
   const [showsAll, setShowsAll] = useState(false);
-  const hasChoice = useView((state) => hasItem && offersAllSteps(state)) || showsAll;
+  const hasChoice = useViewState((state) => hasItem && offersAllSteps(state)) || showsAll;
   const subject: StepSubject = hasItem && !showsAll ? "item" : "cluster";
   const followsItem = subject === "item";
   const services = useServices();
-  const isPlaying = useView(({ isPlaying: playing }) => playing);
-  const isAtEnd = useView((state) => (followsItem ? hasNoNextStep(state) : state.stepOutcome?.isAtEnd));
-  const canGoBack = useView(({ followedItem, virtualNow }) =>
+  const isPlaying = useViewState(({ isPlaying: playing }) => playing);
+  const isAtEnd = useViewState((state) => (followsItem ? hasNoNextStep(state) : state.stepOutcome?.isAtEnd));
+  const canGoBack = useViewState(({ followedItem, virtualNow }) =>
     followsItem ? (followedItem?.stepCount ?? 0) > (followedItem?.isAtStep ? 1 : 0) : virtualNow > 0,
   );
   const playPause = useAction("playPause");

@@ -15,7 +15,7 @@ import { showViolation } from "../../../../../../src/view/controllers/guarantees
 import { builtInToLoadedScenario } from "../../../../../../src/view/controllers/lessons/builtInScenario.ts";
 import { confirmNewRun, proposeNewRun } from "../../../../../../src/view/controllers/runLifecycle.ts";
 import { seekTo } from "../../../../../../src/view/controllers/timeline/seek.ts";
-import { shownName } from "../../../../../../src/view/names/shownNames.ts";
+import { displayName } from "../../../../../../src/view/names/shownNames.ts";
 import { describeEvent } from "../../../../../../src/view/narration/events/eventText.ts";
 import { selectShardedStory } from "../../../../../../src/view/narration/shards/shardedStories.ts";
 import { getEventContext } from "../../../../../../src/view/store/clusterKind.ts";
@@ -69,7 +69,7 @@ it.each([
   await vi.waitFor(() =>
     expect(store.getState()).toMatchObject({ shard, sharded: { selectedShard: shard }, allShards: undefined }),
   );
-  expect(selectShardedStory(store.getState())?.sentence).toMatch(sentence);
+  expect(selectShardedStory(store.getState())?.headline).toMatch(sentence);
   await openShard({ store }, shard === 2 ? 0 : 2);
   expect(store.getState().view).toBe("logs");
   store.getState().showShard(undefined);
@@ -84,13 +84,13 @@ it("names replicas after their machines, but only while the shard is shown", asy
     "m4 and m5 are down. The shard needs 2 of its 3 replicas to work together.",
   );
   const state = store.getState();
-  const told = state.feed.map((event) => describeEvent(event, getEventContext(state)));
+  const told = state.eventFeed.map((event) => describeEvent(event, getEventContext(state)));
   expect([...told, ...state.verdicts.map(({ message }) => message)].join()).not.toMatch(/\br\d/);
-  expect(shownName(replicaId(1))).toBe("m4");
+  expect(displayName(replicaId(1))).toBe("m4");
   await SELECT_ACTIONS[4]?.perform(page);
   expect(store.getState().selection).toEqual({ kind: "replica", replicaId: 2 });
   state.openView("drill");
-  expect(shownName(replicaId(1))).toBe("r1");
+  expect(displayName(replicaId(1))).toBe("r1");
 });
 
 it("tells a rebuilt replica from the replica that the same machine had before", async () => {
@@ -115,30 +115,30 @@ it("names the machine that a replica was on at the time of an event, also after 
   await openShard(page, 0);
   const listRestarts = () => {
     const state = page.store.getState();
-    const told = state.feed.map((event) => describeEvent(event, getEventContext(state)));
+    const told = state.eventFeed.map((event) => describeEvent(event, getEventContext(state)));
     return told.filter((text) => /killed|restarted/.test(text)).map((text) => /m\d/.exec(text)?.[0]);
   };
-  const later = shownName(replicaId(2));
+  const later = displayName(replicaId(2));
   expect(later).not.toBe("m2");
   const named = listRestarts();
   expect(named.slice(0, 2)).toEqual(["m2", "m2"]);
   await seekTo(page, seconds(1));
   await waitForTime(page, seconds(1));
-  expect([shownName(replicaId(2)), listRestarts()]).toEqual(["m2", named]);
+  expect([displayName(replicaId(2)), listRestarts()]).toEqual(["m2", named]);
 });
 
 it("keeps the events of two shards apart when a shard is opened during a preview", async () => {
   const page = await open(LOSSY, 3);
   const { session, store } = page;
   await openShard(page, 0);
-  const { feed } = store.getState();
+  const { eventFeed } = store.getState();
   await session.preparePreview("same", (await session.inputs()).inputs, seconds(1));
   await session.showPreview("same");
   await vi.waitFor(() => expect(store.getState().preview).toBe("same"));
   await openShard(page, 2);
-  expect(store.getState().feed.filter((event) => feed.includes(event))).toEqual([]);
+  expect(store.getState().eventFeed.filter((event) => eventFeed.includes(event))).toEqual([]);
   await openShard(page, 0);
-  expect(store.getState().feed).toEqual(feed);
+  expect(store.getState().eventFeed).toEqual(eventFeed);
 });
 
 it("fills the table of values from the shard that it opens", async () => {
@@ -171,7 +171,7 @@ it("shows a violation of another shard at its moment", async () => {
 
 it("cuts the events of every shard at a branch, whichever shard is shown", async () => {
   const page = await open(LOSSY, 6);
-  const listTimes = () => page.store.getState().feed.map(({ at }) => at);
+  const listTimes = () => page.store.getState().eventFeed.map(({ at }) => at);
   await openShard(page, 1);
   const shared = listTimes().filter((at) => at < seconds(1));
   await openShard(page, 2);

@@ -5,13 +5,13 @@ import type { MeasureCapacities } from "../../../../../../src/model/protocol/sha
 import { renderDialogs } from "../../../../../support/renderDialogs.tsx";
 
 /** Fake measurements whose throughput encodes the cluster's size. */
-const measureStores: MeasureCapacities = async (_, sizes, tell) => {
+const measureCapacities: MeasureCapacities = async (_, sizes, tell) => {
   for (const size of sizes)
     tell({ ...size, writesPerSecond: 100 * size.machines + size.shards, searchTime: size.shards });
 };
 
 it("describes the selected cluster size", async () => {
-  const { store, user } = await renderDialogs({ measureStores });
+  const { store, user } = await renderDialogs({ measureCapacities });
   act(() => store.getState().openDialog({ kind: "worth" }));
   const said = await screen.findByText("6 shards on 6 machines: 606 writes per second, and a search takes 6 ms.");
   await user.click(screen.getByRole("button", { name: "12 shards" }));

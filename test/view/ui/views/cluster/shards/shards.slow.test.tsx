@@ -166,7 +166,9 @@ describe("a sharded cluster", () => {
     await grid();
     await emit(frame);
     // A shard's event feed uses the replica's number, not the machine's.
-    await act(async () => store.patchState({ feed: [done({ kind: "crash", replicaId: replicaId(2) }, seconds(1))] }));
+    await act(async () =>
+      store.patchState({ eventFeed: [done({ kind: "crash", replicaId: replicaId(2) }, seconds(1))] }),
+    );
     await user.keyboard("b");
     await waitFor(() => expect(session.sought).toEqual([seconds(1)]));
     expect(await screen.findByText("1.000 s: You killed m4.")).toBeVisible();
@@ -190,7 +192,7 @@ describe("a sharded cluster", () => {
     });
     await grid();
     const search = (at: number) =>
-      act(async () => store.getState().chooseSentSearch({ clientId: clientId(1), at: seconds(at), label: "boots" }));
+      act(async () => store.getState().setSentSearch({ clientId: clientId(1), at: seconds(at), label: "boots" }));
     await search(3);
     await user.keyboard("k");
     await waitFor(() => expect(store.getState().undoRuns).toHaveLength(1));
@@ -349,7 +351,7 @@ describe("a sharded cluster", () => {
     expect(right).toHaveTextContent(`correct${searchCounts?.right}`);
     const [first] = answers ?? [];
     await user.click(screen.getAllByRole("button", { name: /^Client c\d, / }).at(-1) ?? document.body);
-    expect(store.getState().search.sent).toMatchObject({ clientId: first?.client, at: first?.askedAt });
+    expect(store.getState().search.sent).toMatchObject({ clientId: first?.client, at: first?.startedAt });
     expect((await grid()).textContent).toContain(`“Client c`);
   });
 
@@ -389,10 +391,10 @@ describe("a sharded cluster", () => {
     await user.keyboard("/");
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
     if (answer === undefined) throw new Error("Nothing was missing in any answer.");
-    const { client, askedAt } = answer;
+    const { client, startedAt } = answer;
     await user.keyboard("boots{Enter}");
     await waitFor(() => expect(store.getState().query.text).toBe("boots"));
-    await act(async () => store.getState().chooseSentSearch({ clientId: client, at: askedAt, label: "boots", answer }));
+    await act(async () => store.getState().setSentSearch({ clientId: client, at: startedAt, label: "boots", answer }));
     expect(panel.getByText(/heard from [1-5] of 6 shards/)).toBeVisible();
     expect(panel.getAllByText("missing from D: no reply")[0]?.closest(".result")).toHaveAttribute("data-absent");
   });
@@ -404,10 +406,10 @@ describe("a sharded cluster", () => {
     await grid();
     await user.keyboard("/");
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
-    const { client, askedAt: at } = answer;
+    const { client, startedAt: at } = answer;
     const show = (shown: typeof answer) =>
       act(async () =>
-        store.getState().chooseSentSearch({ clientId: client, at, label: store.getState().query.label, answer: shown }),
+        store.getState().setSentSearch({ clientId: client, at, label: store.getState().query.label, answer: shown }),
       );
     await show({ ...answer, outcome: "whole", missing: [] });
     expect(panel.getByRole("status")).toHaveTextContent(/heard from 6 of 6 shards\. Result: correct\.$/);
@@ -503,11 +505,11 @@ describe("a sharded cluster", () => {
     await grid();
     await user.keyboard("v");
     await screen.findByRole("region", { name: "Map of all shards" });
-    const readShown = () => show.mock.lastCall?.[0].search?.answer.number;
+    const readShown = () => show.mock.lastCall?.[0].search?.answer.searchNumber;
     const held = await waitFor(() => assertDefined(readShown(), "a search"));
     run.runUntil(seconds(2));
     await emit({ ...captureShardedFrame(run), isPlaying: true });
-    expect(store.getState().sharded?.answers.at(-1)?.number).toBeGreaterThan(held);
+    expect(store.getState().sharded?.answers.at(-1)?.searchNumber).toBeGreaterThan(held);
     expect(readShown()).toBe(held);
     await emit({ ...captureShardedFrame(run), isPlaying: false });
     await waitFor(() => expect(readShown()).toBeGreaterThan(held));
@@ -525,7 +527,7 @@ describe("a sharded cluster", () => {
   it("is narrated in presenter mode", async () => {
     const { store } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
-    const lecture = { isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
+    const lecture = { isBlack: false, beganAt: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
     const id: string = "lecture-1";
     if (!isLectureId(id)) throw new Error("That names no lecture.");
     const told = buildLectureView({ ...store.getState(), lecture: { ...lecture, id } });

@@ -124,7 +124,7 @@ describe("a replica's menu", () => {
 
 describe("the messages of a link", () => {
   it("are listed in arrival order while paused, and can be delayed", async () => {
-    const late = aFlight(r1, r2, 0.2, { shape: "entries", entries: 2 });
+    const late = aFlight(r1, r2, 0.2, { shape: "entries", entryCount: 2 });
     const soon = aFlight(r2, r1, 0.8, { shape: "accepted" });
     const frame = aFrame({ flights: [late, soon, aFlight(r1, r3, 0.5)] });
     const app = await renderApp({ frame });
@@ -179,7 +179,7 @@ describe("the messages of a link", () => {
 
 describe("a message on the stage", () => {
   it("pauses playback when clicked, and can be dropped from the inspector", async () => {
-    const flight = aFlight(r1, r2, 0.5, { shape: "entries", entries: 1 });
+    const flight = aFlight(r1, r2, 0.5, { shape: "entries", entryCount: 1 });
     const app = await renderApp({ frame: aFrame({ flights: [flight], isPlaying: true, playbackRate: 0.001 }) });
     await app.emit();
     const link = figure(/^link r1 to r2/);
@@ -216,7 +216,7 @@ describe("a link's latency", () => {
   it("includes the distance of a replica that was moved away", async () => {
     const replicas = healthyTrio.replicas.map((one) =>
       one.replicaId === r3
-        ? { ...one, status: { ...one.status, conditions: { ...HEALTHY, distance: millis(20) } } }
+        ? { ...one, status: { ...one.status, conditions: { ...HEALTHY, extraLatency: millis(20) } } }
         : one,
     );
     const app = await renderApp({ frame: { ...healthyTrio, replicas } });

@@ -10,8 +10,8 @@ import type { LessonPhase } from "../../../../../../src/view/store/lessons/lesso
 import {
   describeIndexState,
   formatIndexState,
+  type HiddenSpoiler,
   selectWithheld,
-  type Withheld,
 } from "../../../../../../src/view/store/search/indexState.ts";
 import { buildLegendContent } from "../../../../../../src/view/ui/views/cluster/stage/legendContent.ts";
 import { IndexIndicator } from "../../../../../../src/view/ui/views/map/IndexIndicator.tsx";
@@ -38,9 +38,9 @@ async function frameAt(time: number, cluster: object, ...actions: readonly objec
   return session.pull();
 }
 
-function stateOf(frame: Frame, id: number, withheld?: Withheld) {
+function stateOf(frame: Frame, id: number, withheld?: HiddenSpoiler) {
   const state = describeIndexState(assertDefined(frame.replicas[id - 1], "a replica"), frame, withheld);
-  return state && { text: formatIndexState(state), kind: state.kind, fraction: state.share };
+  return state && { text: formatIndexState(state), kind: state.kind, fraction: state.progress };
 }
 
 describe("the state of a replica's index", () => {
@@ -144,8 +144,8 @@ describe("the page during a rebuild", () => {
   ])("explains it in the headline only if it slows searches: %s", async (_, cluster, isSlow) => {
     const app = await renderStage();
     await app.emit(await frameAt(5_000, { ...INDEXED, ...cluster }, RESTART));
-    const { sentence } = selectStory(app.store.getState());
-    expect(sentence === "r2 is rebuilding its index, so its searches are slow.").toBe(isSlow);
+    const { headline } = selectStory(app.store.getState());
+    expect(headline === "r2 is rebuilding its index, so its searches are slow.").toBe(isSlow);
   });
 });
 

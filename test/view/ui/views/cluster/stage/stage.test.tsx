@@ -396,7 +396,7 @@ function drawLine(from: readonly [number, number], to: readonly [number, number]
 }
 
 describe("a dragged replica", () => {
-  const away = { conditions: { ...HEALTHY, distance: millis(40) } };
+  const away = { conditions: { ...HEALTHY, extraLatency: millis(40) } };
   const far = aFrame({
     replicas: [aReplica(r1, { status: leading([r2, r3]) }), aReplica(r2, { status: away }), aReplica(r3)],
   });

@@ -19,7 +19,7 @@ it("counts stranded writes in amber, and turns green again once they are safe", 
 
 it("is not green beside a headline that warns of a loss", async () => {
   const { store, user } = await renderApp();
-  act(() => store.patchState({ shownStory: { sentence: "", reason: "", warnsOfLoss: true } }));
+  act(() => store.patchState({ shownStory: { headline: "", reason: "", warnsOfLoss: true } }));
   expect(screen.getByRole("status", { name: "Guarantees: 0 writes at risk" })).toBeInTheDocument();
   expect((await openCounts(user)).getByText("so far").parentElement).toHaveClass("warning");
 });

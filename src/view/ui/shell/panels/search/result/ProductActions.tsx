@@ -10,7 +10,7 @@ import { isLessonOpen } from "../../../../../store/lessons/lessonProgress.ts";
 import { buildSearchTable } from "../../../../../store/search/searchTable.ts";
 import { findWhyQuestion } from "../../../../../store/search/searchWhy.ts";
 import { Button } from "../../../../shared/controls/Button.tsx";
-import { useEqualView, useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices, useViewState } from "../../../../shared/hooks/appContext.ts";
 import { MARK_NAMES } from "../../../../views/parts/search/SearchLegend.tsx";
 
 interface ProductActionsProps {
@@ -22,12 +22,14 @@ interface ProductActionsProps {
 
 export function ProductActions({ item, comparison, replicaId }: ProductActionsProps): ReactNode {
   const { store } = useServices();
-  const hasHistory = useView((state) => !isLessonOpen(state) && selectSupports(state, "history"));
+  const hasHistory = useViewState((state) => !isLessonOpen(state) && selectSupports(state, "history"));
   const { rows, extraRows } = comparison ? buildSearchTable(comparison) : { rows: [], extraRows: [] };
   const cell = [...rows, ...extraRows]
     .find((row) => row.item.id === item.id)
     ?.cells.find((candidate) => candidate.replicaId === replicaId);
-  const why = useEqualView(({ feed }) => comparison && cell && findWhyQuestion(comparison, cell, item.id, feed));
+  const why = useEqualViewState(
+    ({ eventFeed }) => comparison && cell && findWhyQuestion(comparison, cell, item.id, eventFeed),
+  );
   const { askWhy } = store.getState();
   const findSimilar = (): void => store.getState().chooseQuery(createSimilarItemsQuery(item));
   const showHistory = (): void => store.getState().showItemHistory(item.id);

@@ -6,14 +6,14 @@ import type { Item } from "../../../../../../model/protocol/item.ts";
 import { selectDataset } from "../../../../../controllers/search/searchQueries.ts";
 import { RowFinder } from "../../../../files/importVectors/RowFinder.tsx";
 import { SelectField } from "../../../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../../shared/hooks/appContext.ts";
 import { findImportedItem } from "../../following/importedItems.ts";
 import type { ProductList } from "./useProducts.ts";
 
 export function ProductChooser({ list, product }: { readonly list: ProductList; readonly product: Item }): ReactNode {
   const { store } = useServices();
-  const dataset = useView(selectDataset);
-  const receipts = useView((state) => state.receipts);
+  const dataset = useViewState(selectDataset);
+  const receipts = useViewState((state) => state.receipts);
   const openItem = (item: Item | undefined): void => store.getState().openResult(item);
   if (isImportedDataset(dataset)) {
     const choose = (id: string) => openItem(findImportedItem(dataset, id, receipts));

@@ -5,10 +5,10 @@ import { type Address, isClient, isReplica } from "../../../../../../base/ids.ts
 import type { Item } from "../../../../../../model/protocol/item.ts";
 import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
 import { shardName } from "../../../../../../model/protocol/shards/shards.ts";
-import { shownName } from "../../../../../names/shownNames.ts";
+import { displayName } from "../../../../../names/shownNames.ts";
 import { describeMissingPrice, getProductStatus } from "../../../../../store/search/recommendations.ts";
 import { SelectField } from "../../../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../../shared/hooks/useRunQuery.ts";
 import { ProductActions } from "./ProductActions.tsx";
 import { ProductSummary } from "./ProductSummary.tsx";
@@ -17,7 +17,7 @@ import { useClientComparison, usePreviewSource } from "./usePreviewSource.ts";
 import { POLL_INTERVAL_MS } from "./useResultVectors.ts";
 
 function sourceLabel(source: Address): string {
-  return isClient(source) ? `${shownName(source)} (read policy)` : `${shownName(source)} only`;
+  return isClient(source) ? `${displayName(source)} (read policy)` : `${displayName(source)} only`;
 }
 
 interface ProductDetailsProps {
@@ -28,8 +28,8 @@ interface ProductDetailsProps {
 
 export function ProductDetails({ product, drawnItem }: ProductDetailsProps): ReactNode {
   const { store } = useServices();
-  const k = useView((state) => state.config?.workload.k ?? 5);
-  const shard = useView(({ sharded }) => sharded?.selectedShard);
+  const k = useViewState((state) => state.config?.workload.k ?? 5);
+  const shard = useViewState(({ sharded }) => sharded?.selectedShard);
   const { choices, source, prediction, replica } = usePreviewSource();
   const { values } = product.embedding;
   // One extra result, because the nearest neighbour is the product itself.

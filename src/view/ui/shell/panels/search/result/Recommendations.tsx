@@ -12,7 +12,7 @@ import {
   type RecommendationMark,
   toPendingRecommendations,
 } from "../../../../../store/search/recommendations.ts";
-import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../../shared/hooks/appContext.ts";
 import { formatProductSubtitle, ProductTile } from "./ProductTile.tsx";
 import type { PreviewSource } from "./usePreviewSource.ts";
 
@@ -94,7 +94,7 @@ interface RecommendationsProps extends Pick<PreviewSource, "prediction" | "repli
 }
 
 export function Recommendations({ itemId, comparison, prediction, replica }: RecommendationsProps): ReactNode {
-  const k = useView((state) => state.config?.workload.k ?? 5);
+  const k = useViewState((state) => state.config?.workload.k ?? 5);
   const current =
     replica === undefined ? NO_RECOMMENDATIONS : buildRecommendations(comparison, replica.replicaId, itemId, k);
   const mustWait = replica !== undefined && prediction !== undefined && prediction.waits !== "no";

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { showOnMap } from "../../../../../controllers/viewNavigation.ts";
 import { selectLessonProgress } from "../../../../../store/lessons/lessonProgress.ts";
 import { Button } from "../../../../shared/controls/Button.tsx";
-import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../../shared/hooks/appContext.ts";
 
 interface ResultLinksProps {
   readonly itemId: string;
@@ -15,8 +15,8 @@ interface ResultLinksProps {
 
 export function ResultLinks({ itemId, shard, exists }: ResultLinksProps): ReactNode {
   const services = useServices();
-  const isScripted = useView((state) => selectLessonProgress(state) !== undefined);
-  const canWrite = useView((state) => state.clients.length > 0);
+  const isScripted = useViewState((state) => selectLessonProgress(state) !== undefined);
+  const canWrite = useViewState((state) => state.clients.length > 0);
   const write = (): void => services.store.getState().writeToItem(itemId, shard);
   if (isScripted) return null;
   return (

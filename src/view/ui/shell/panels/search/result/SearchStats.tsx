@@ -7,7 +7,7 @@ import { formatDuration } from "../../../../../../base/formatTime.ts";
 import { timeBetween } from "../../../../../../base/units.ts";
 import { countUnsuccessful } from "../../../../../../model/protocol/requests/requests.ts";
 import { formatCount } from "../../../../../store/format.ts";
-import { useView } from "../../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../../shared/hooks/appContext.ts";
 
 /** Large counters. All but the first count failures, and are highlighted when above zero. */
 export function SearchCounters({ figures }: { readonly figures: readonly (readonly [name: string, value: number])[] }) {
@@ -25,12 +25,12 @@ export function SearchCounters({ figures }: { readonly figures: readonly (readon
 
 /** The numbers of right, wrong and empty answers so far, with the kinds of faults. */
 export function SearchStats() {
-  const customers = useView((state) => state.searchQuality);
-  const unansweredCount = useView(({ requests }) =>
+  const customers = useViewState((state) => state.searchQuality);
+  const unansweredCount = useViewState(({ requests }) =>
     requests === undefined ? 0 : countUnsuccessful(requests.searches),
   );
-  const now = useView((state) => state.virtualNow);
-  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const now = useViewState((state) => state.virtualNow);
+  const isSharded = useViewState(({ sharded }) => sharded !== undefined);
   if (customers === undefined) return null;
   const { right, wrong, empty, lastCorrectAt, missing, outdated, ghost, skipped } = customers;
   const kinds = [

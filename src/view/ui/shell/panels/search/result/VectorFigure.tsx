@@ -10,7 +10,7 @@ import type { VectorRow } from "../../../../../narration/search/resultExplanatio
 import { formatSimilarity } from "../../../../../narration/search/similarityText.ts";
 import { COLOUR_CAPTION, describeBars, describeDrawnNumbers } from "../../../../../narration/search/vectorText.ts";
 import { formatCount } from "../../../../../store/format.ts";
-import { useView } from "../../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../../shared/hooks/appContext.ts";
 
 interface BarsProps {
   readonly bars: readonly VectorBar[];
@@ -46,7 +46,7 @@ interface VectorFigureProps {
 }
 
 export function VectorFigure({ query, rows }: VectorFigureProps): ReactNode {
-  const label = useView(({ query: { text, label } }) => (text === "" ? label : `“${label}”`));
+  const label = useViewState(({ query: { text, label } }) => (text === "" ? label : `“${label}”`));
   const isColour = rows[0]?.vector.item.payload.kind === "colour";
   const dimensions = isColour ? chooseColourDimensions(query) : chooseDimensions(query);
   const layout = layOutVectorBars(dimensions, [query, ...rows.map(({ vector }) => vector.item.embedding.values)]);

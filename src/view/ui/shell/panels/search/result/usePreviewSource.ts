@@ -6,7 +6,7 @@ import type { SearchComparison } from "../../../../../../model/protocol/search/s
 import type { ReplicaSummary } from "../../../../../store/runState.ts";
 import { getAnswerViaReplica } from "../../../../../store/search/clientResults.ts";
 import type { ReadPrediction } from "../../../../../store/search/readPrediction.ts";
-import { useView } from "../../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../../shared/hooks/useAnsweringReplica.ts";
 import { canPreviewClient } from "../../../../shared/hooks/useSearchPreview.ts";
 
@@ -19,9 +19,9 @@ export interface PreviewSource {
 }
 
 export function usePreviewSource(): PreviewSource {
-  const replicas = useView((state) => state.replicas);
-  const clients = useView((state) => (canPreviewClient(state) ? state.clients.length : 0));
-  const chosenSource = useView(({ search }) => search.replicaId ?? search.clientId);
+  const replicas = useViewState((state) => state.replicas);
+  const clients = useViewState((state) => (canPreviewClient(state) ? state.clients.length : 0));
+  const chosenSource = useViewState(({ search }) => search.replicaId ?? search.clientId);
   const choices: readonly Address[] = [...clientIds(clients), ...replicas.map(({ replicaId }) => replicaId)];
   const source = choices.find((candidate) => candidate === chosenSource) ?? choices[0];
   const prediction = useAnsweringReplica(source !== undefined && isClient(source) ? source : undefined);
@@ -39,7 +39,7 @@ export function useClientComparison(
   comparison: SearchComparison | undefined,
   replicaId: ReplicaId | undefined,
 ): SearchComparison | undefined {
-  const { config, replicas, disconnectedLinks } = useView(
+  const { config, replicas, disconnectedLinks } = useViewState(
     useShallow(({ config, replicas, disconnectedLinks }) => ({ config, replicas, disconnectedLinks })),
   );
   if (comparison === undefined || config === undefined || replicaId === undefined) return comparison;

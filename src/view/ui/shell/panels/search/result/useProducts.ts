@@ -4,7 +4,7 @@ import { useMemo } from "react";
 import { isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../../model/protocol/item.ts";
 import { selectDataset } from "../../../../../controllers/search/searchQueries.ts";
-import { useView } from "../../../../shared/hooks/appContext.ts";
+import { useViewState } from "../../../../shared/hooks/appContext.ts";
 import { importedItemOrFirst } from "../../following/importedItems.ts";
 import { type ItemList, useItems } from "../../following/useItems.ts";
 
@@ -18,9 +18,9 @@ export interface ProductList extends ItemList {
 
 /** Imported vectors can be too many to list, so their list has only the page's item. */
 export function useProducts(): ProductList {
-  const dataset = useView(selectDataset);
-  const requestedItem = useView((state) => state.search.item);
-  const receipts = useView((state) => state.receipts);
+  const dataset = useViewState(selectDataset);
+  const requestedItem = useViewState((state) => state.search.item);
+  const receipts = useViewState((state) => state.receipts);
   const { items: listedItems, problem, refresh } = useItems(!isImportedDataset(dataset));
   const items = useMemo(
     () => (isImportedDataset(dataset) ? importedItemOrFirst(dataset, requestedItem?.id, receipts) : listedItems),

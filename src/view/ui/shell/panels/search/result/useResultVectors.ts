@@ -9,7 +9,7 @@ import { selectSentSearch } from "../../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../../store/shards/shardSelection.ts";
 import { selectSentQuery, selectShardPreview } from "../../../../../store/shards/shownSearch.ts";
 import type { ViewState } from "../../../../../store/viewStore.ts";
-import { useEqualView, useView } from "../../../../shared/hooks/appContext.ts";
+import { useEqualViewState, useViewState } from "../../../../shared/hooks/appContext.ts";
 import { type RunQueryResult, useRunQuery } from "../../../../shared/hooks/useRunQuery.ts";
 import { useSearchPreview } from "../../../../shared/hooks/useSearchPreview.ts";
 
@@ -49,9 +49,9 @@ function findInSent(
 }
 
 function selectShardListing(state: ViewState, item: Item): ResultPosition | undefined {
-  const sentQuery = selectSentQuery(state);
-  if (sentQuery !== undefined) {
-    const { answer } = sentQuery;
+  const sentSearch = selectSentQuery(state);
+  if (sentSearch !== undefined) {
+    const { answer } = sentSearch;
     const hasArrived = answer !== undefined && answer.endedAt <= state.virtualNow;
     return hasArrived ? findInSent(item, answer.neighbours) : findInPreview("unanswered", item, []);
   }
@@ -69,16 +69,16 @@ function selectListing(state: ViewState, item: Item, preview: PreviewContext | u
   if (preview === undefined) return undefined;
   const { answer, mergedCount, replicaId } = preview;
   if (answer === undefined) return findInPreview("unanswered", item, []);
-  const results = answer.products.filter(({ isShown }) => isShown).map((result) => result.item);
+  const results = answer.products.filter(({ isInAnswer }) => isInAnswer).map((result) => result.item);
   if (mergedCount !== undefined) return findInPreview("merged", item, results);
   return { ...findInPreview("replica", item, results), replicaId };
 }
 
 /** There is no answer without an item and a query. */
 export function useResultVectors(item: Item | undefined): RunQueryResult<ListedVectors | undefined> {
-  const query = useView((state) => state.query.vector);
+  const query = useViewState((state) => state.query.vector);
   const preview = useSearchPreview((state) => state.answeredQuery.vector === query);
-  const listing = useEqualView((state) => item && selectListing(state, item, preview));
+  const listing = useEqualViewState((state) => item && selectListing(state, item, preview));
   const fetchVectors = useCallback(
     async (session: ClusterSession) => {
       if (query === undefined || listing === undefined) return undefined;
