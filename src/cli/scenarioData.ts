@@ -2,8 +2,8 @@
 import { dirname, join, resolve } from "node:path";
 import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { readDataFile } from "../data/importing/dataFile.ts";
-import { pickParseOptions } from "../data/importing/fileChoices.ts";
 import { readImportFile } from "../data/importing/importFile.ts";
+import { pickParseOptions } from "../data/importing/parseOptions.ts";
 import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/importing/savedVectors.ts";
 import {
   describeFileMismatch,

@@ -1,6 +1,6 @@
 /** Reads the command line of `npm run search`. */
 
-import { pickParseOptions } from "../data/importing/fileChoices.ts";
+import { pickParseOptions } from "../data/importing/parseOptions.ts";
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
 import type { EmbedderName, ParseOptions, RowSample } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";

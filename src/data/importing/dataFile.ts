@@ -4,8 +4,8 @@ import type { ImportedDataset } from "../../model/protocol/dataset.ts";
 import { digestOfBytes, digestOfTable } from "../datasets/digests.ts";
 import { readVectors } from "../readers/readVectors.ts";
 import { formatReadProblem, type VectorReadOptions } from "../readers/vectorTable.ts";
-import { pickParseOptions } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type DataFileResult } from "./fileReading.ts";
+import { pickParseOptions } from "./parseOptions.ts";
 import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
 
 /** The ways in which earlier releases read a file, newest first. */

@@ -6,8 +6,8 @@ import type { VectorReadOptions } from "../readers/vectorTable.ts";
 import { hasWords } from "../texts/textEmbedder.ts";
 import { toTextFile } from "../texts/textFile.ts";
 import { readDataFile } from "./dataFile.ts";
-import { pickParseOptions } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type ImportResult } from "./fileReading.ts";
+import { pickParseOptions } from "./parseOptions.ts";
 import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
 
 type ImportOptions = VectorReadOptions & DataFileOptions;

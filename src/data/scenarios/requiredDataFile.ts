@@ -7,7 +7,7 @@ import {
   type RequiredDataset,
 } from "../../model/protocol/dataset.ts";
 import { describeMissingData, isDatasetInMemory } from "../datasets/loadedDatasets.ts";
-import { pickParseOptions } from "../importing/fileChoices.ts";
+import { pickParseOptions } from "../importing/parseOptions.ts";
 import type { TextFile } from "../texts/textFile.ts";
 import type { DataFile } from "./config/workloadSchema.ts";
 import type { ScenarioFile } from "./schema.ts";

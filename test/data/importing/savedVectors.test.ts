@@ -5,7 +5,7 @@ import { digestOfTable } from "../../../src/data/datasets/digests.ts";
 import type { LoadedTable } from "../../../src/data/datasets/loadedDatasets.ts";
 import { tryNormalize } from "../../../src/data/embeddings/embedding.ts";
 import { readDataFile } from "../../../src/data/importing/dataFile.ts";
-import { pickParseOptions } from "../../../src/data/importing/fileChoices.ts";
+import { pickParseOptions } from "../../../src/data/importing/parseOptions.ts";
 import { nameSavedFile, saveWithVectors } from "../../../src/data/importing/savedVectors.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import { lexicalEmbedder } from "../../../src/data/texts/textEmbedder.ts";

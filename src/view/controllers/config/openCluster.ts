@@ -8,7 +8,7 @@ import { configAt, setupOfConfig } from "../../../drill/setupOfConfig.ts";
 import { memberCount, type RunConfig } from "../../../model/protocol/config/config.ts";
 import { convertConfig } from "../../../model/protocol/config/convertClusterType.ts";
 import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
-import { adaptController } from "../../store/controller/fitController.ts";
+import { adaptController } from "../../store/controller/adaptController.ts";
 import { configForNewRun } from "../../store/membership/membershipView.ts";
 import { createPatchedRun, limitNetworkToReplicas } from "../../store/runInputs.ts";
 import { afterPreview } from "../lessons/closePreview.ts";

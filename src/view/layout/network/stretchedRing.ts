@@ -12,10 +12,10 @@ import { SMALL_CLUSTER_SIZE } from "../stage/layoutCandidates.ts";
 import { ringAngle } from "../stage/ring.ts";
 import { membersKey, type StageInput, type StageMembers } from "../stage/stageInput.ts";
 import type { StageSize } from "../stage/stageSizes.ts";
+import { LAST_LATENCY_STEP } from "./latencySteps.ts";
 import { createRegionFramer } from "./regionBoxes.ts";
 import { layoutRegionMaps } from "./regionMap.ts";
 import { placeRegionsOnRing, ringOrder } from "./regionRing.ts";
-import { LAST_LATENCY_STEP } from "./replicaDistances.ts";
 
 /**
  * `perStep` is the outward shift per distance step, in radii of a three-replica ring. `maxAspectRatio` is the maximum

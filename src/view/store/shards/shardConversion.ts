@@ -18,7 +18,7 @@ import {
   type ShardsConfig,
   UI_REPAIR_DELAY,
 } from "../../../model/protocol/shards/shards.ts";
-import { adaptController } from "../controller/fitController.ts";
+import { adaptController } from "../controller/adaptController.ts";
 import { limitCommandToReplicas, limitNetworkToReplicas } from "../runInputs.ts";
 import { withUnlistedMachines } from "./machineCommands.ts";
 

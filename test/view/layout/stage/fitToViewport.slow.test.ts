@@ -15,8 +15,8 @@ import {
   segmentsCross,
   segmentsOf,
 } from "../../../../src/view/layout/geometry.ts";
+import { LATENCY_STEPS } from "../../../../src/view/layout/network/latencySteps.ts";
 import { flattenPath, linkPathLength } from "../../../../src/view/layout/network/linkPaths.ts";
-import { LATENCY_STEPS } from "../../../../src/view/layout/network/replicaDistances.ts";
 import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
 import type { StageInput } from "../../../../src/view/layout/stage/stageInput.ts";
 import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";

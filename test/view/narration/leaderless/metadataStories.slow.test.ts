@@ -13,7 +13,7 @@ import { describeMergedAnswerQuality } from "../../../../src/view/narration/shar
 import { describeReceiptOutcome } from "../../../../src/view/narration/writes/writeReceiptText.ts";
 import { getEventContext } from "../../../../src/view/store/clusterKind.ts";
 import { getQuorumWarnings } from "../../../../src/view/store/clusterSelectors.ts";
-import { adaptController } from "../../../../src/view/store/controller/fitController.ts";
+import { adaptController } from "../../../../src/view/store/controller/adaptController.ts";
 import { describePartitionSide, findWritableShards } from "../../../../src/view/ui/shell/partition/partitionOutlook.ts";
 import { buildLegendContent } from "../../../../src/view/ui/views/cluster/stage/legendContent.ts";
 import {

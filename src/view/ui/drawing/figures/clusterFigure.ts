@@ -7,10 +7,10 @@
 import { type Address, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import type { Box, Point } from "../../../layout/geometry.ts";
+import type { ReplicaDrag } from "../../../layout/network/latencySteps.ts";
 import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/network/linkLabels.ts";
 import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/network/linkState.ts";
 import { isInFlight } from "../../../layout/network/messagePositions.ts";
-import type { ReplicaDrag } from "../../../layout/network/replicaDistances.ts";
 import { TrafficEstimator } from "../../../layout/network/trafficEstimator.ts";
 import { SMALL_CLUSTER_SIZE } from "../../../layout/stage/layoutCandidates.ts";
 import {

@@ -3,7 +3,7 @@
  * messages reappear afterwards. The new layout applies at once; only CSS transforms are animated.
  */
 
-import { withExtraLatencies } from "../../../layout/network/replicaDistances.ts";
+import { withExtraLatencies } from "../../../layout/network/latencySteps.ts";
 import { computeFullLayout } from "../../../layout/stage/fullLayout.ts";
 import { findProjectorGrowth } from "../../../layout/stage/projectorGrowth.ts";
 import { nonVotersKey, type StageInput } from "../../../layout/stage/stageInput.ts";

@@ -1,7 +1,7 @@
 /** The import step that asks for a file's columns, and for a text file's separator and encoding. */
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
-import { pickParseOptions } from "../../../../data/importing/fileChoices.ts";
 import type { DataFileOptions } from "../../../../data/importing/fileReading.ts";
+import { pickParseOptions } from "../../../../data/importing/parseOptions.ts";
 import { BINARY_EXTENSION, fileExtension } from "../../../../data/readers/fileExtension.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";

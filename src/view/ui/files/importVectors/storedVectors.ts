@@ -1,7 +1,7 @@
 /** Saves imported vectors in browser storage, so that they survive a reload. */
 
 import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
-import { pickParseOptions } from "../../../../data/importing/fileChoices.ts";
+import { pickParseOptions } from "../../../../data/importing/parseOptions.ts";
 import { findTextEmbedder } from "../../../../model/protocol/dataset.ts";
 import { VectorStorage, type VectorTableMetadata } from "../../../storage/vectorStorage.ts";
 import type { RequiredVectors } from "../../../store/layout/dialogs.ts";

@@ -3,8 +3,8 @@
 import { useEffect, useRef, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
 import { copyOfTable, type LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
-import { pickParseOptions } from "../../../../data/importing/fileChoices.ts";
 import type { DataFileOptions, ImportResult } from "../../../../data/importing/fileReading.ts";
+import { pickParseOptions } from "../../../../data/importing/parseOptions.ts";
 import { describeFileMismatch, describeTextMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
 import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
 import { pickRecognitionSamples, type Recognition } from "../../../../data/texts/recognition.ts";

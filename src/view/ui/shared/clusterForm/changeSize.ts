@@ -12,7 +12,7 @@ import {
   type ShardsConfig,
   spreadOverZones,
 } from "../../../../model/protocol/shards/shards.ts";
-import { adaptController } from "../../../store/controller/fitController.ts";
+import { adaptController } from "../../../store/controller/adaptController.ts";
 import { createPatchedRun, limitNetworkToReplicas } from "../../../store/runInputs.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shards/shardConversion.ts";
 import { type ClusterDraft, presetOfSystem } from "./clusterDraft.ts";

@@ -11,7 +11,7 @@ import { DEFAULT_NETWORK } from "../../../../model/protocol/config/defaults.ts";
 import { suggestTimings } from "../../../../model/protocol/config/timeouts.ts";
 import { meanLatency } from "../../../../model/protocol/network/latency.ts";
 import { regionRoundTrips } from "../../../../model/protocol/network/roundTrips.ts";
-import { adaptController } from "../../../store/controller/fitController.ts";
+import { adaptController } from "../../../store/controller/adaptController.ts";
 import { createPatchedRun } from "../../../store/runInputs.ts";
 import { INTRA_REGION_ROUND_TRIP_MS, measuredRoundTripMs } from "./awsRoundTrips.ts";
 

@@ -4,7 +4,7 @@ import { useEffect, useState } from "react";
 import type { LinkQuality, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import type { LatencyModel } from "../../../../../model/protocol/network/latency.ts";
 import { queueConfigChange } from "../../../../controllers/config/configQueue.ts";
-import { extraLatencyOfLink } from "../../../../store/network/linkDistance.ts";
+import { extraLatencyOfLink } from "../../../../store/network/linkLatency.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";

@@ -12,7 +12,7 @@ import {
   LATENCY_STEPS,
   latencyStepOf,
   type ReplicaDrag,
-} from "../../../../layout/network/replicaDistances.ts";
+} from "../../../../layout/network/latencySteps.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import {
   attachDrag,

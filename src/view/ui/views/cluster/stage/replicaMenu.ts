@@ -15,8 +15,8 @@ import { selectSupports } from "../../../../store/featureSupport.ts";
 import { isVotingMember } from "../../../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../../../store/runState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
-import { latencyMenuEntries } from "./distanceControls.ts";
 import { explainRollbackEntries } from "./explainRollback.ts";
+import { latencyMenuEntries } from "./latencyControls.ts";
 import {
   blockedSenders,
   commandMenuEntry,

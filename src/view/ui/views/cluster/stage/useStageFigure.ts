@@ -33,7 +33,7 @@ import { useMatchingPreset } from "../../../shared/hooks/useMatchingPreset.ts";
 import { attachFigureInput, type FigureTarget } from "../gestures/figureInput.ts";
 import { attachPartitionDrag } from "../gestures/partitionDrag.ts";
 import { replayEarlyDrag } from "../gestures/replayEarlyDrag.ts";
-import { attachLatencyDrag } from "./distanceControls.ts";
+import { attachLatencyDrag } from "./latencyControls.ts";
 import { reserveLessonPlaces } from "./lessonPlaces.ts";
 import { offerPressToLesson } from "./lessonPress.ts";
 import { type StageElements, StagePainter } from "./stagePainter.ts";

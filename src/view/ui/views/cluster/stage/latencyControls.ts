@@ -10,7 +10,7 @@ import {
   LATENCY_STEPS,
   latencyToNearestReplica,
   type ReplicaDrag,
-} from "../../../../layout/network/replicaDistances.ts";
+} from "../../../../layout/network/latencySteps.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
 import { getLessonPauseReason, isAwaitingGuess } from "../../../../store/lessons/lessonProgress.ts";
 import { filterVoters } from "../../../../store/membership/membershipView.ts";

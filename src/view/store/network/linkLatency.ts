@@ -3,7 +3,7 @@ import type { Address } from "../../../base/ids.ts";
 import { addTime, type Micros, ZERO } from "../../../base/units.ts";
 import type { RunState } from "../runState.ts";
 
-/** A client moves with its replica, as in `model/cluster/distanceLatency.ts`. */
+/** A client moves with its replica, as in `model/cluster/extraLatency.ts`. */
 export function extraLatencyOfLink(
   { replicas, clients }: Pick<RunState, "replicas" | "clients">,
   from: Address,
