@@ -135,7 +135,7 @@ describe("the conclusion over several seeds", () => {
 
   it("says in the verdict that the faster case lost as many writes as the other", () => {
     const fast = { lost: 3 };
-    const slow = { lost: 3, writeHistogram: [60, 90] };
+    const slow = { lost: 3, clientWrites: [60, 90] };
     expect(concluded("cluster.writeQuorum=1,2", fast, slow)).toBe(
       '"cluster.writeQuorum=1" is best over 8 seeds, but still lost acknowledged writes. Durability: Every case lost 24 acknowledged writes. ' +
         'Latency: "cluster.writeQuorum=1" has the lowest median write latency (20.0 ms, against 60.0 ms).',

@@ -18,8 +18,8 @@ const page = `<!doctype html><title>One history</title><script type="module">
     const { openSession } = await import("/src/host/openSession.ts");
     const { loadBuiltInScenario } = await import("/src/data/scenarios/loadBuiltIn.ts");
     const { inputs } = loadBuiltInScenario("${SCENARIO}").value;
-    const session = await openSession({ inputs, at: ${UNTIL}, plays: false });
-    await tell((await session.ask("hashNow")).runHash);
+    const session = await openSession({ inputs, at: ${UNTIL}, startsPlaying: false });
+    await tell((await session.query("hashNow")).runHash);
   } catch (error) {
     await tell("It failed: " + error);
   }

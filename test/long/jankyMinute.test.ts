@@ -54,19 +54,19 @@ const minuteOnAJankyPage = `(async () => {
   setTimeout(block);
   const opened = await session.pull();
   let frame = opened;
-  while (frame.virtualNow < opened.virtualNow + 60_000_000 && frame.failure === undefined) {
+  while (frame.virtualNow < opened.virtualNow + 60_000_000 && frame.runError === undefined) {
     frame = await session.pull();
     await new Promise((resolve) => requestAnimationFrame(resolve));
   }
   janky = false;
-  const { replicas, leaderships, failure, playbackRate } = frame;
-  return { terms: replicas.map(({ status }) => status.currentTerm), leaderships: leaderships.length, failure, playbackRate };
+  const { replicas, leaderships, runError, playbackRate } = frame;
+  return { terms: replicas.map(({ status }) => status.currentTerm), leaderships: leaderships.length, runError, playbackRate };
 })()`;
 
 it("keeps term 1 for a minute at 1x on a page whose main thread is blocked at random", async () => {
   const page: Page = await browser.newPage();
   await page.goto(server.resolvedUrls?.local[0] ?? "");
   const outcome = await page.evaluate(minuteOnAJankyPage);
-  expect(outcome).toEqual({ terms: [1, 1, 1], leaderships: 1, failure: undefined, playbackRate: 1 });
+  expect(outcome).toEqual({ terms: [1, 1, 1], leaderships: 1, runError: undefined, playbackRate: 1 });
   expect(page.workers()).toHaveLength(4);
 });

@@ -163,11 +163,11 @@ it("relays orders only while the shop is open, and rejects free text", async () 
   expect(await phone.post("order", { product: 1 })).toBe(409);
   await openShop(true);
   const wrong = [
-    ["order", { productIndex: "rude" }],
-    ["order", { productIndex: 1, name: "rude" }],
-    ["order", { productIndex: 1, number: 1 }],
-    ["order", { productIndex: -1 }],
-    ["order", { productIndex: 1_000 }],
+    ["order", { product: "rude" }],
+    ["order", { product: 1, name: "rude" }],
+    ["order", { product: 1, number: 1 }],
+    ["order", { product: -1 }],
+    ["order", { product: 1_000 }],
     ["check", { check: "rude", hash: null }],
     ["check", { check: "same", hash: "rude" }],
     ["check", { check: "same", hash: HASH, old: 27 }],
