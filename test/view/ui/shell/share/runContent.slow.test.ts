@@ -26,7 +26,7 @@ function sent(content: RunContent): RunContent {
 
 async function placeOf({ session }: Page) {
   const { virtualNow, counters, runHash } = await session.pull();
-  return { at: virtualNow, events: counters.eventsProcessed, hash: runHash };
+  return { at: virtualNow, eventCount: counters.eventsProcessed, hash: runHash };
 }
 
 /** Something that a user may do before sharing. */
