@@ -186,7 +186,7 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
       <WhatIfAnswer
         className="stack gap-3"
         title="lesson-title what-if-title bold balanced"
-        detail="large quiet balanced"
+        detail="large muted balanced"
       >
         <LessonNarration />
         <SceneMetricDisplay />
