@@ -1,6 +1,8 @@
 /** Publishes each frame directly to the drawing code, so that animation never triggers a React render. */
 import type { Frame } from "../../model/protocol/frame.ts";
 
+export const KEY_FRAME_INTERVAL_MS = 50;
+
 /**
  * During playback, only some frames are key frames. Whatever changes the DOM should wait for one, because the browser
  * recalculates styles, lays out and paints after every frame in which any element has changed.

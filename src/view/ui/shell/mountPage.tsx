@@ -7,6 +7,7 @@ import type { FrameSource } from "../../store/frameSource.ts";
 import { createViewStore, type ViewStore } from "../../store/viewStore.ts";
 import { stripContentParams } from "../shared/browser/pageUrl.ts";
 import { resolveTheme } from "../shared/browser/theme.ts";
+import { readViewportSize } from "../shared/browser/useViewport.ts";
 import { Button } from "../shared/controls/Button.tsx";
 import type { AppServices } from "../shared/hooks/appContext.ts";
 import { type FrameLoopOptions, startFrameLoop } from "../shared/startup/frameLoop.ts";
@@ -59,6 +60,8 @@ export function connectStore(
   collector?: FrameCollector,
 ): ViewStore {
   const store = createViewStore();
+  // A link is restored before the page mounts. An iframe refuses its views only then, so that the notice stays.
+  store.getState().viewportChanged({ size: readViewportSize(), isEmbedded: false });
   startFrameLoop({ session, frames, store, collector });
   return store;
 }

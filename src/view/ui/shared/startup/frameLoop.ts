@@ -19,7 +19,7 @@ import { controllerStories, regionStories } from "../../../narration/lazyStories
 import { createFrameApplier } from "../../../store/applyFrame.ts";
 import { selectFollowedId } from "../../../store/following/followedItem.ts";
 import { FrameCollector } from "../../../store/frameCollector.ts";
-import type { FrameSource } from "../../../store/frameSource.ts";
+import { type FrameSource, KEY_FRAME_INTERVAL_MS } from "../../../store/frameSource.ts";
 import type { ViewStore } from "../../../store/viewStore.ts";
 import { REDUCED_MOTION_QUERY } from "../browser/reducedMotion.ts";
 import { retryWithBackoff } from "../browser/retry.ts";
@@ -40,9 +40,7 @@ export interface FrameClock {
   readonly isCalm?: () => boolean;
 }
 
-export const STORE_UPDATE_INTERVAL_MS = 100;
-
-const KEY_FRAME_INTERVAL_MS = STORE_UPDATE_INTERVAL_MS / 2;
+export const STORE_UPDATE_INTERVAL_MS = 2 * KEY_FRAME_INTERVAL_MS;
 
 const HIDDEN_POLL_INTERVAL_MS = 1_000;
 

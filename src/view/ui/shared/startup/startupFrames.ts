@@ -5,7 +5,7 @@
 
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { FrameCollector } from "../../../store/frameCollector.ts";
-import type { FrameSource } from "../../../store/frameSource.ts";
+import { type FrameSource, KEY_FRAME_INTERVAL_MS } from "../../../store/frameSource.ts";
 
 export interface StartupFrames {
   /** Resolves once the first frame is published, or the session has failed to return it. */
@@ -18,12 +18,16 @@ export interface StartupFrames {
 export function playStartupFrames(session: Pick<ClusterSession, "pull">, frames: FrameSource): StartupFrames {
   const collector = new FrameCollector();
   let isStopped = false;
+  let keyFrameMs = Number.NEGATIVE_INFINITY;
   const pull = async (): Promise<void> => {
-    // The frame loop asks again, and shows the error if the session still fails.
-    const frame = await session.pull().catch(() => undefined);
-    if (frame !== undefined) {
+    try {
+      const frame = await session.pull();
       collector.add(frame);
-      frames.publish(frame);
+      const isKeyFrame = performance.now() - keyFrameMs >= KEY_FRAME_INTERVAL_MS;
+      if (isKeyFrame) keyFrameMs = performance.now();
+      frames.publish(frame, isKeyFrame);
+    } catch {
+      // The frame loop tries again, and shows the error if it remains.
     }
     requestAnimationFrame(() => {
       if (!isStopped) lastPull = pull();
