@@ -7,7 +7,7 @@ import { formatAnswer, formatVersion, nameVersion } from "./versionText.ts";
 
 export interface OperationEnding {
   readonly text: string;
-  readonly tone: "quiet" | "warning" | "lost";
+  readonly tone: "muted" | "warning" | "lost";
 }
 
 const MAX_NAMED_HOLDERS = 3;
@@ -26,9 +26,9 @@ function describeReadEnding(read: ItemRead): OperationEnding {
   const { outcome, replicaId, missed } = read;
   if (outcome === "unanswered") return { text: "no answer", tone: "warning" };
   const replica = replicaId === undefined ? "a replica" : displayName(replicaId);
-  if (outcome === "pending") return { text: `waiting for ${replica}`, tone: "quiet" };
+  if (outcome === "pending") return { text: `waiting for ${replica}`, tone: "muted" };
   const source = describeReadSource(read, replica);
-  if (missed === undefined) return { text: source, tone: "quiet" };
+  if (missed === undefined) return { text: source, tone: "muted" };
   return { text: `${source}, ${missed.isOwn ? "missed its own write" : "stale"}`, tone: "warning" };
 }
 
@@ -37,20 +37,20 @@ function describeWriteEnding(write: ItemWrite, replicaCount: number): OperationE
   const count = `on ${holders.length} of ${replicaCount}`;
   switch (fate) {
     case "waiting":
-      return { text: `waiting, ${count}`, tone: "quiet" };
+      return { text: `waiting, ${count}`, tone: "muted" };
     case "spreading": {
       const isNamed = holders.length > 0 && holders.length <= MAX_NAMED_HOLDERS;
-      return { text: isNamed ? `✓ on ${holders.map(displayName).join(", ")}` : `✓ ${count}`, tone: "quiet" };
+      return { text: isNamed ? `✓ on ${holders.map(displayName).join(", ")}` : `✓ ${count}`, tone: "muted" };
     }
     case "everywhere":
       return {
         text: outcome === "acknowledged" ? "✓ on all replicas" : "on all replicas, unacknowledged",
-        tone: "quiet",
+        tone: "muted",
       };
     case "replaced":
       return {
         text: replacedBy ? `replaced by ${nameVersion(replacedBy)}` : "replaced",
-        tone: wasConcurrent ? "warning" : "quiet",
+        tone: wasConcurrent ? "warning" : "muted",
       };
     case "atRisk":
       return { text: `at risk, ${count}`, tone: "warning" };

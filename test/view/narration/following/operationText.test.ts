@@ -5,10 +5,10 @@ import { anItemRead, anItemWrite, aPrice } from "../../../support/writePanel.ts"
 const outcome = "acknowledged";
 
 it.each([
-  ["c1 writes €149", "waiting, on 2 of 3", "quiet", anItemWrite()],
-  ["c1 wrote €149", "✓ on r1, r2", "quiet", anItemWrite({ outcome, fate: "spreading" })],
-  ["c1 wrote €149", "✓ on all replicas", "quiet", anItemWrite({ outcome, fate: "everywhere" })],
-  ["c1 writes €149", "on all replicas, unacknowledged", "quiet", anItemWrite({ fate: "everywhere" })],
+  ["c1 writes €149", "waiting, on 2 of 3", "muted", anItemWrite()],
+  ["c1 wrote €149", "✓ on r1, r2", "muted", anItemWrite({ outcome, fate: "spreading" })],
+  ["c1 wrote €149", "✓ on all replicas", "muted", anItemWrite({ outcome, fate: "everywhere" })],
+  ["c1 writes €149", "on all replicas, unacknowledged", "muted", anItemWrite({ fate: "everywhere" })],
   ["c1 wrote €149", "at risk, on 2 of 3", "warning", anItemWrite({ outcome, fate: "atRisk" })],
   ["c1 wrote €149", "acknowledged, then lost", "lost", anItemWrite({ outcome, fate: "lost" })],
   [
@@ -19,11 +19,11 @@ it.each([
   ],
   ["c1 writes €149", "refused", "warning", anItemWrite({ outcome: "failed", fate: "refused" })],
   ["c1 writes €149", "unknown, on 2 of 3", "warning", anItemWrite({ outcome: "unknown", fate: "unknown" })],
-  ["c1 deletes it", "waiting, on 2 of 3", "quiet", anItemWrite({ version: { ...aPrice(1), payload: undefined } })],
-  ["c1 reads", "waiting for r2", "quiet", anItemRead({ outcome: "pending" })],
+  ["c1 deletes it", "waiting, on 2 of 3", "muted", anItemWrite({ version: { ...aPrice(1), payload: undefined } })],
+  ["c1 reads", "waiting for r2", "muted", anItemRead({ outcome: "pending" })],
   ["c1 reads", "no answer", "warning", anItemRead({ outcome: "unanswered" })],
   ["c1 reads", "not sent, the client is busy", "warning", anItemRead({ outcome: "skipped" })],
-  ["c1 read nothing", "from r2", "quiet", anItemRead({ versions: [] })],
+  ["c1 read nothing", "from r2", "muted", anItemRead({ versions: [] })],
   ["c1 read €199", "from r2, stale", "warning", anItemRead({ missed: { version: aPrice(9), isOwn: false } })],
   [
     "c1 read €199",
