@@ -18,11 +18,11 @@ export class ChangeTracker {
   private incarnation = -1;
   private snapshotIndex = -1;
   private entries: Entry[] = [];
-  private previous: RaftStateSummary | undefined;
+  private lastState: RaftStateSummary | undefined;
 
   /** True if the replica's role, term, commit index and last applied entry are as in the last observation. */
   hasSameRaftState(incarnation: number, observed: RaftStateSummary): boolean {
-    const previous = this.previous;
+    const previous = this.lastState;
     return (
       previous !== undefined &&
       incarnation === this.incarnation &&
@@ -46,7 +46,7 @@ export class ChangeTracker {
   /** Compares `observed` with the last observation and remembers it. */
   recordAndDiff(observed: Observation): ReplicaChange {
     const { log, incarnation, role, currentTerm, commitIndex, lastApplied } = observed;
-    const previous = incarnation === this.incarnation ? this.previous : undefined;
+    const previous = incarnation === this.incarnation ? this.lastState : undefined;
     const hasSeenLog = this.snapshotIndex >= 0;
     const previousLastIndex = this.snapshotIndex + this.entries.length;
     const wasLogReplaced = hasSeenLog && !this.trimToSnapshot(observed);
@@ -60,7 +60,7 @@ export class ChangeTracker {
     }
     this.snapshotIndex = snapshotIndex;
     this.incarnation = incarnation;
-    this.previous = { role, currentTerm, commitIndex, lastApplied };
+    this.lastState = { role, currentTerm, commitIndex, lastApplied };
     return { previous, firstNewIndex, removed: wasLogReplaced || (hasSeenLog && firstNewIndex <= previousLastIndex) };
   }
 

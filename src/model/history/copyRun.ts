@@ -15,7 +15,7 @@ import type { DatasetContent } from "../protocol/dataset.ts";
 import type { Embedding } from "../protocol/item.ts";
 import { getShardedFactory } from "../shards/lazyFactory.ts";
 
-/** Fields that mark an object that never changes. */
+/** Fields that mark an object that never changes. No mutable part of a run may have a field with one of these names. */
 const IMMUTABLE_MARKER_FIELDS = [
   "digestLow", // field of an Embedding
   "payload", // field of an Item, a put or a draft
@@ -23,11 +23,12 @@ const IMMUTABLE_MARKER_FIELDS = [
   "deliverAt", // field of an InFlightMessage
   "drafts", // field of a CatalogueItem
   "levelDraw", // field of an Insertion
-  "previous", // field of an UndoRecord
+  "previous", // field of an UndoRecord or a ReadRecord
   "termBefore", // field of LogMatching: an entry and the term of the entry before it
   "inTerm", // field of LeaderCompleteness: a committed entry
   "command", // field of a TimedCommand
-  "by", // field of StateMachineSafety: the replica that applied an entry first; also a version that was read, and where
+  "appliedBy", // field of StateMachineSafety: the replica that applied an entry first
+  "by", // field of an event that names its source
 ] as const;
 
 /** True if the object `value` never changes after it was made. */
