@@ -1,5 +1,6 @@
 import type { ClientId } from "../../../base/ids.ts";
-import { closePanel, openPanel } from "../layout/layoutActions.ts";
+import { CLOSED_PANEL } from "../layout/decideLayout.ts";
+import { openPanel } from "../layout/layoutActions.ts";
 import { showShard } from "../layout/viewActions.ts";
 import { withViews } from "../openViews.ts";
 import { getShownShard } from "../shards/shardSelection.ts";
@@ -28,5 +29,5 @@ export const followingActions = {
     ...showShard(state, shard),
     chosenItem: state.chosenItem,
   }),
-  showItemHistory: (_, chosenItem: string): StateChange => ({ ...closePanel(), ...withViews(["history"]), chosenItem }),
+  showItemHistory: (_, chosenItem: string): StateChange => ({ ...CLOSED_PANEL, ...withViews(["history"]), chosenItem }),
 } satisfies Transitions;

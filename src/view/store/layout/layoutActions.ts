@@ -30,10 +30,6 @@ export function openPanel(state: PageState, panel: PanelName): StateChange {
   return state.layout.sidePanel === panel ? change : { ...bringSideToFront(state, "panel"), ...change };
 }
 
-export function closePanel(): StateChange {
-  return CLOSED_PANEL;
-}
-
 function expandTimeline(state: PageState): StateChange {
   return { isTimelineOpen: true, layers: raiseLayer(state, "timeline") };
 }
@@ -47,7 +43,7 @@ function openDialog(state: PageState, dialog: OpenDialog): StateChange {
 export const layoutActions = {
   viewportChanged: (_, viewport: Viewport): StateChange => ({ viewport }),
   openPanel,
-  closePanel,
+  closePanel: (): StateChange => CLOSED_PANEL,
   /** In a single column, the side panel would hide the goal. */
   advancePuzzle: (state): StateChange => (isStacked(state.viewport) ? CLOSED_PANEL : state),
   openLinkSettings: (state, from: Address, to: Address): StateChange => ({

@@ -1,5 +1,5 @@
 import { deepEqual } from "../../../base/equality.ts";
-import { closePanel } from "../layout/layoutActions.ts";
+import { CLOSED_PANEL } from "../layout/decideLayout.ts";
 import {
   type ClassCustomers,
   type ClassSessionState,
@@ -97,7 +97,7 @@ export const presentingActions = {
   /** The side panel closes to make space for the tally of the phones' results. */
   sendSearchToPhones: (state): StateChange => ({
     ...changeClassSession(state, { sentSearch: state.query.label, markedShopId: undefined }),
-    ...closePanel(),
+    ...CLOSED_PANEL,
   }),
   withdrawSearchFromPhones: (state): StateChange => changeClassSession(state, { sentSearch: undefined }),
   phonesFollowRun: (state): StateChange => changeClassSession(state, { whyVotesOnly: undefined }),

@@ -1,6 +1,7 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { Item } from "../../../model/protocol/item.ts";
-import { choosePanel, closePanel, openPanel } from "../layout/layoutActions.ts";
+import { CLOSED_PANEL } from "../layout/decideLayout.ts";
+import { choosePanel, openPanel } from "../layout/layoutActions.ts";
 import type { PageState, StateChange, Transitions } from "../uiState.ts";
 import { INITIAL_SEARCH, type ResultStory, type SearchPanelState, type SentSearchState } from "./searchPanelState.ts";
 import { EMPTY_QUERY, type RevealedSearch, type SearchQuery, type SearchState } from "./searchState.ts";
@@ -37,7 +38,7 @@ function chooseQuery({ comparison, search }: PageState, query: SearchQuery): Sta
 
 /** Closes the side panel, and forgets whose search it showed. */
 export function resetSearch(): StateChange {
-  return { ...closePanel(), search: INITIAL_SEARCH };
+  return { ...CLOSED_PANEL, search: INITIAL_SEARCH };
 }
 
 export type SearchResults = Partial<Pick<SearchState, "comparison" | "shardPreview">>;
