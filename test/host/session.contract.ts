@@ -240,9 +240,9 @@ export function describeSessionContract(
       expect(again.at).toBe(first.at);
       expect(again.acknowledgedStates.slice(0, first.size)).toEqual(first.acknowledgedStates);
       await session.open(defaultInputs(), FIRST_RUN_START_TIME);
-      const anew = await session.query("holdings", again.cursor);
-      expect(anew.cursor.epoch).not.toBe(again.cursor.epoch);
-      expect(anew.updates.ids).toEqual(first.updates.ids);
+      const restarted = await session.query("holdings", again.cursor);
+      expect(restarted.cursor.epoch).not.toBe(again.cursor.epoch);
+      expect(restarted.updates.ids).toEqual(first.updates.ids);
     });
 
     it("keeps customer counts correct when seeking back and forward", async () => {

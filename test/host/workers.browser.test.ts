@@ -149,9 +149,9 @@ describe("the page's session", () => {
     expect(await session.pull()).toMatchObject({ isPlaying: false, playbackRate: 0.5, runError: undefined });
     expect(await session.query("hashNow")).toEqual({ at: last.virtualNow, runHash: last.runHash });
     // The new worker must resend everything.
-    const anew = await session.query("holdings", holdings.cursor);
-    expect(anew.cursor.epoch).not.toBe(holdings.cursor.epoch);
-    expect(anew.updates).toEqual(holdings.updates);
+    const restarted = await session.query("holdings", holdings.cursor);
+    expect(restarted.cursor.epoch).not.toBe(holdings.cursor.epoch);
+    expect(restarted.updates).toEqual(holdings.updates);
   });
 
   it.runIf(isLongSuite)(

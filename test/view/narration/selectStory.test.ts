@@ -174,7 +174,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     ],
   ],
   [
-    "a cut is mended",
+    "a link is restored",
     aFrame({ events: [killed, started, atOnce, cut, healed] }),
     [
       "The partition has healed. Nothing was lost.",
@@ -797,8 +797,8 @@ describe("the story", () => {
       "What if every replica accepted writes?",
       "[Switch to leaderless]",
     ]);
-    const mended = { ...done({ kind: "heal" }), sequence: asked.sequence + 2 };
-    expect(story(aFrame({ events: [asked, sentOn, mended] })).headline).toBe(
+    const healed = { ...done({ kind: "heal" }), sequence: asked.sequence + 2 };
+    expect(story(aFrame({ events: [asked, sentOn, healed] })).headline).toBe(
       "The partition has healed. Nothing was lost.",
     );
   });

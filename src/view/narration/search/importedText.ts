@@ -17,7 +17,7 @@ export function joinLines(text: string): string {
 }
 
 /**
- * The lines that follow an item's name, such as the answer to a question. If the text differs from that of `otherPayload`
+ * The lines that follow an item's name, such as the answer to a question. If the text differs from `otherPayload`'s text
  * only where it would be cut off, the excerpt begins just before that place.
  */
 export function formatTextBody(payload: ItemPayload, otherPayload: ItemPayload = payload): string {

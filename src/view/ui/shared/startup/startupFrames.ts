@@ -7,7 +7,7 @@ import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { FrameCollector } from "../../../store/frameCollector.ts";
 import { type FrameSource, KEY_FRAME_INTERVAL_MS } from "../../../store/frameSource.ts";
 
-export interface StartupFrames {
+interface StartupFrames {
   /** Resolves once the first frame is published, or the session has failed to return it. */
   readonly firstFrame: Promise<void>;
   /** Stops, and returns the events and samples so far, because each of them arrives in only one frame. */

@@ -19,7 +19,7 @@ function describeAccuracy(
 ): string {
   if (spaces !== undefined) return "Each model has its own space. A query is similar only to items in the same space.";
   if (isColourMap) return "Left to right: hue, with greys on the left. Top to bottom: light to dark.";
-  if (isArranged && arrangement.kind === "there")
+  if (isArranged && arrangement.kind === "arranged")
     return `On average, ${formatPercent(Math.round(arrangement.keptFraction * 100) / 100)} of an item’s five nearest neighbours are among its ten nearest on the map.`;
   if (plane === undefined) return "";
   const [first, second] = plane.varianceFractions;

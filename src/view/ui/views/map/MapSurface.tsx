@@ -35,7 +35,7 @@ export function describeMapStatus(stage: MapLoadStatus, isEmpty: boolean): strin
   switch (stage.kind) {
     case "asking":
       return "Loading items…";
-    case "laying":
+    case "layingOut":
       return `Laying out ${plural(stage.itemCount, "item")}…`;
     case "failed":
       return `The map cannot be drawn: ${stage.problem}`;
@@ -110,7 +110,7 @@ export function MapSurface({ scene, renderer, map, onMap, shortcutHint }: MapSur
       {text === undefined ? null : (
         <div className="map-state fill-parent muted stack gap-0 text-centre pad-y-4 pad-x-4">
           <p role="status">{text}</p>
-          {stage.kind === "laying" ? <progress max={1} value={stage.progress} aria-label="Layout progress" /> : null}
+          {stage.kind === "layingOut" ? <progress max={1} value={stage.progress} aria-label="Layout progress" /> : null}
         </div>
       )}
       <p className="sr-only" role="status">

@@ -122,11 +122,11 @@ export class MapLoader {
     const byProductName: PositionLookup = (_, { name }) => positionOf(name);
     if (2 * model.countArranged(byProductName) > model.size) {
       model.arrange(byProductName, coordinates);
-      this.#store.setState({ arrangement: { kind: "there", keptFraction: kept } });
+      this.#store.setState({ arrangement: { kind: "arranged", keptFraction: kept } });
       return;
     }
     const report = (progress: number) => {
-      if (!this.#isClosed) this.#store.setState({ loadStatus: { kind: "laying", progress, itemCount: model.size } });
+      if (!this.#isClosed) this.#store.setState({ loadStatus: { kind: "layingOut", progress, itemCount: model.size } });
     };
     report(0);
     const plane = await runPca(model.rows, model.dimension, report, this.#end.signal);
@@ -157,7 +157,7 @@ export class MapLoader {
           ? undefined
           : [coordinates[2 * position] ?? 0, coordinates[2 * position + 1] ?? 0];
       }, coordinates);
-      report({ kind: "there", keptFraction });
+      report({ kind: "arranged", keptFraction });
       if (this.#model === model) this.#publish();
     } catch (error) {
       report(signal.aborted ? { kind: "cancelled" } : { kind: "failed", problem: errorMessage(error) });

@@ -4,7 +4,7 @@ import type { MapReplicaFilter } from "./mapModel.ts";
 
 export type MapLoadStatus =
   | { readonly kind: "asking" }
-  | { readonly kind: "laying"; readonly progress: number; readonly itemCount: number }
+  | { readonly kind: "layingOut"; readonly progress: number; readonly itemCount: number }
   | { readonly kind: "shown" }
   | { readonly kind: "failed"; readonly problem: string };
 
@@ -14,7 +14,7 @@ export type ArrangementStatus =
   | { readonly kind: "none" }
   | { readonly kind: "working"; readonly progress: number }
   /** Share of each item's five most similar items that are among its ten nearest on the map. */
-  | { readonly kind: "there"; readonly keptFraction: number }
+  | { readonly kind: "arranged"; readonly keptFraction: number }
   | { readonly kind: "cancelled" }
   | { readonly kind: "failed"; readonly problem: string };
 

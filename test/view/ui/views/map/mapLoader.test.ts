@@ -148,10 +148,10 @@ describe("MapLoader", () => {
   it("terminates the worker when the map closes", async () => {
     const ended = stubWorkers(() => never);
     const { feed, mapStore } = await openFeed();
-    await vi.waitFor(() => expect(mapStore.getState().loadStatus).toMatchObject({ kind: "laying" }));
+    await vi.waitFor(() => expect(mapStore.getState().loadStatus).toMatchObject({ kind: "layingOut" }));
     feed.close();
     await vi.waitFor(() => expect(ended).toHaveLength(1));
-    expect(mapStore.getState().loadStatus).toMatchObject({ kind: "laying" });
+    expect(mapStore.getState().loadStatus).toMatchObject({ kind: "layingOut" });
   });
 });
 
@@ -219,11 +219,11 @@ describe("neighbour-preserving layouts", () => {
     expect(mapStore.getState().arrangement).toEqual({ kind: "working", progress: 0.5 });
     const places = Float64Array.from({ length: 60 }, (_, at) => at);
     layout().resolve({ coordinates: places, keptFraction: 0.8 });
-    await vi.waitFor(() => expect(mapStore.getState().arrangement).toEqual({ kind: "there", keptFraction: 0.8 }));
+    await vi.waitFor(() => expect(mapStore.getState().arrangement).toEqual({ kind: "arranged", keptFraction: 0.8 }));
     expect(feed.model.isArranged).toBe(true);
     expect(feed.model.coordinates.subarray(0, 60)).toEqual(places);
     await layout().onProgress(0.9);
-    expect(mapStore.getState().arrangement).toEqual({ kind: "there", keptFraction: 0.8 });
+    expect(mapStore.getState().arrangement).toEqual({ kind: "arranged", keptFraction: 0.8 });
     feed.close();
   });
 
