@@ -141,10 +141,10 @@ test("a sleeping page reports a failure of the simulation worker", { tag: "@long
   mishaps.length = 0;
 });
 
-test("the space-time diagram and the map are idle once they are drawn", { tag: "@long" }, async ({ page }) => {
+test("the message diagram and the map are idle once they are drawn", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
   await expectIdle(page);
-  await chooseView(page, "Space-time diagram");
+  await chooseView(page, "Message diagram");
   await expect(page.locator("[aria-valuetext^='from ']")).toBeVisible();
   await expectIdle(page);
   await chooseView(page, "Embedding map");

@@ -101,7 +101,7 @@ const CONFLICT = {
 /** Each view comes with a text that it shows once it has loaded. */
 const CASES: readonly (readonly [name: string, scenario: object, views: Readonly<Record<string, string>>])[] = [
   ["the logs", RAFT, { Logs: "log index" }],
-  ["a history and space-time", RAFT, { "History of a product": "writes €", "Space-time diagram": "To scale" }],
+  ["a history and its messages", RAFT, { "History of a product": "writes €", "Message diagram": "To scale" }],
   [
     "the load, the backups and the map",
     RAFT,

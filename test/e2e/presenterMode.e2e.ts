@@ -191,7 +191,7 @@ test("without a lesson each press goes to the next key event, and Escape restore
 }, async ({ page }) => {
   await openApp(page);
   await page.keyboard.press("d");
-  const diagram = page.getByRole("region", { name: "Space-time diagram" });
+  const diagram = page.getByRole("region", { name: "Message diagram" });
   await expect(diagram).toBeVisible();
   await page.keyboard.press("f");
   await expect(page.locator("[data-projector]")).toBeVisible();

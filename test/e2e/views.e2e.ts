@@ -28,7 +28,7 @@ const REGIONS: Record<Exclude<ViewName, "drill">, RegExp> = {
   cluster: /^(Stage|Shards and machines)$/,
   logs: /^The replicas’ logs$/,
   history: /^History of a product$/,
-  spacetime: /^Space-time diagram$/,
+  spacetime: /^Message diagram$/,
   map: /^(Embedding map|Map of all shards)$/,
   load: /^Queues and load$/,
   backups: /^Backups$/,
@@ -226,7 +226,7 @@ test("a link and a reload keep the product, and the views below", { tag: "@long"
   await openPaused(page, "./?view=spacetime");
   await expectView(page, "spacetime");
   await viewSwitcher(page).press("Enter");
-  await expect(viewEntry(page, "Space-time")).toBeChecked();
+  await expect(viewEntry(page, "Messages")).toBeChecked();
   await expectAccessible(page, "the list of views", { within: "[role=menu]" });
   await viewEntry(page, "History").press("Enter");
   const product = (within: Page) => within.getByRole("combobox", { name: "Product" });

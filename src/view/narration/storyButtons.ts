@@ -121,7 +121,7 @@ export function createLeaderlessButton(): StoryButton {
   return { label: "Switch to leaderless", action: { kind: "setMode", mode: "leaderless" } };
 }
 
-/** A button that shows in the space-time diagram why an event happened. */
+/** A button that shows in the message diagram why an event happened. */
 export function createExplainButton(label: string, { at, sequence }: ClusterEvent): StoryButton {
   return { label, action: { kind: "why", question: { kind: "fact", at, sequence } } };
 }

@@ -7,7 +7,7 @@ import type { ReplicaPair } from "../../model/protocol/search/searchComparison.t
 import { openShardFor, type ShardOpening, type ShardSelection } from "./shards/shardSelection.ts";
 import { getViewName, isPageView, type MainViewName, VIEWS, type ViewName } from "./views.ts";
 
-/** The selected event or message in the space-time diagram. */
+/** The selected event or message in the message diagram. */
 export type DiagramSelection = Extract<WhyQuestion, { readonly kind: "event" | "message" }>;
 
 /** What the user has chosen in Compare. The rest depends on the run. */
@@ -30,9 +30,9 @@ export interface OpenViews {
    * opened or closed a view meanwhile.
    */
   readonly requestedViews: readonly MainViewName[] | undefined;
-  /** The event that the user last asked "Why?" about. The space-time diagram shows the explanation. */
+  /** The event that the user last asked "Why?" about. The message diagram shows the explanation. */
   readonly why: WhyQuestion | undefined;
-  /** True if "Why?" opened the space-time diagram, which then closes with the explanation. */
+  /** True if "Why?" opened the message diagram, which then closes with the explanation. */
   readonly isOpenedByWhy: boolean;
   readonly spacetimeSelection: DiagramSelection | undefined;
   /** The replica whose vectors the embedding map shows. Undefined for all replicas. */

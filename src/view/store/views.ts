@@ -20,7 +20,7 @@ export const VIEW_NAMES = [
 
 export type ViewName = (typeof VIEW_NAMES)[number];
 
-/** A view as links and saved runs store it. The space-time diagram is "both" beside the stage, and "spacetime" alone. */
+/** A view as links and saved runs store it. The message diagram is "both" beside the stage, and "spacetime" alone. */
 export type MainViewName = "stage" | "spacetime" | "both" | "map" | "rules" | "compare" | "drill" | DiagramName;
 
 interface View {
@@ -83,11 +83,11 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
   },
   spacetime: {
     view: "both",
-    label: "Space-time",
-    title: "Space-time diagram",
+    label: "Messages",
+    title: "Message diagram",
     key: "d",
-    description: "The messages over time",
-    synonyms: ["Lamport", "sequence diagram"],
+    description: "Who sent what to whom, step by step",
+    synonyms: ["space-time diagram", "Lamport", "sequence diagram"],
     feature: "spacetime",
     replaces: "nothing",
     fitsEmbed: false,

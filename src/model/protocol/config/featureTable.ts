@@ -256,7 +256,7 @@ export const FEATURES = {
     perShard: true,
   },
   spacetime: {
-    title: "Space-time diagram and causal explanations",
+    title: "Message diagram and causal explanations",
     raft: true,
     primaryBackup: true,
     leaderless: true,

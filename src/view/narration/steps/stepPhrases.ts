@@ -37,7 +37,7 @@ export function nameEntries(first: number, last: number): string {
   return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 }
 
-/** These shapes need more than the short name that the space-time diagram has for them. */
+/** These shapes need more than the short name that the message diagram has for them. */
 const SHAPE_PHRASES: Partial<Record<MessageShape, string>> = {
   voteRefused: "a refusal",
   refused: "a refusal",

@@ -11,7 +11,7 @@ export interface Viewport {
   /**
    * Each size has the limits of the sizes before it:
    * - `cramped`: the side panel leaves too little width for two maps.
-   * - `stacked`: there is one column, in which the space-time diagram needs the side panel's place.
+   * - `stacked`: there is one column, in which the message diagram needs the side panel's place.
    * - `narrow`: there is room for only one of the side panel and the expanded timeline.
    */
   readonly size: "wide" | "cramped" | "stacked" | "narrow";

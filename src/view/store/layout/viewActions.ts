@@ -64,7 +64,7 @@ export const viewActions = {
   /** Shows one shard in the open view and in the panels. Undefined returns to the overview of all shards. */
   showShard,
   /**
-   * Asks why an event of `shard` happened, by default of the shard that is shown. The space-time diagram answers, and a
+   * Asks why an event of `shard` happened, by default of the shard that is shown. The message diagram answers, and a
    * dialog closes. Undefined removes the answer.
    */
   askWhy: (before, why: WhyQuestion | undefined, shard?: number): StateChange => {

@@ -22,7 +22,7 @@ export interface SelectionState {
   readonly selection: Selection | undefined;
   /** The replica under the pointer or with the focus, whose card shows all details. */
   readonly hoveredReplica: ReplicaId | undefined;
-  /** The message under the pointer, which the stage and the space-time diagram both highlight. */
+  /** The message under the pointer, which the stage and the message diagram both highlight. */
   readonly hoveredMessage: number | undefined;
   /** The item under the pointer or with the focus, in a list or on the map. */
   readonly pointedItem: string | undefined;

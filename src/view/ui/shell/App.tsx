@@ -100,9 +100,9 @@ function OpenDialog() {
 }
 
 const StoreMap = lazyComponent("The map", () => import("../views/map/shardMap/ShardMap.tsx"));
-const Spacetime = lazyComponent("The space-time diagram", () => import("../views/spacetime/Spacetime.tsx"));
+const Spacetime = lazyComponent("The message diagram", () => import("../views/spacetime/Spacetime.tsx"));
 const MapPicture = lazyComponent("The map", () => import("../views/map/EmbeddingMap.tsx"));
-const MessageDiagram = lazyComponent("The message diagram", () => import("../teaching/lessons/MessageDiagram.tsx"));
+const MessageDiagram = lazyComponent("The lesson’s diagram", () => import("../teaching/lessons/MessageDiagram.tsx"));
 const RulesPicture = lazyComponent(
   "The conflict resolution view",
   () => import("../views/conflicts/ConflictRulesView.tsx"),

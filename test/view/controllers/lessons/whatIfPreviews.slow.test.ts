@@ -170,7 +170,7 @@ it("resets the value when a dialog or a view without preview support opens", asy
   expect(page.store.getState().view).toBe("stage");
 });
 
-it("keeps the preview's messages out of the real run's space-time diagram", async () => {
+it("keeps the preview's messages out of the real run's message diagram", async () => {
   const { page, offer } = await atAnswer("one-write");
   onTestFinished(startWhatIf(page, offer));
   const whole = async (feed: EventLoader) => {

@@ -85,7 +85,7 @@ describe("a toolbar", () => {
   it("is a single tab stop, navigated with the arrow keys", async () => {
     const { user } = await renderApp();
     await user.keyboard("d");
-    const bar = await screen.findByRole("toolbar", { name: "Space-time diagram" });
+    const bar = await screen.findByRole("toolbar", { name: "Message diagram" });
     const stops = () =>
       within(bar)
         .getAllByRole("button")

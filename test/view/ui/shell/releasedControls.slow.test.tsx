@@ -94,7 +94,7 @@ it("keeps every released view in the View switcher", async () => {
   const { user } = await renderPart(<Toolbar />, { frame: healthyTrio, shows: "plain" });
   await user.click(screen.getByRole("button", { name: "View: Cluster" }));
   await chooseMenuItem(user, "More views");
-  for (const name of [/^Space-time diagram/, /^Embedding map/, /^Compare modes/, /^Conflict resolution/, /^History of/])
+  for (const name of [/^Message diagram/, /^Embedding map/, /^Compare modes/, /^Conflict resolution/, /^History of/])
     expect(await screen.findByRole("menuitemradio", { name })).toBeVisible();
 });
 

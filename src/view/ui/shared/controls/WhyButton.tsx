@@ -13,7 +13,7 @@ interface WhyButtonProps {
   readonly children?: ReactNode;
 }
 
-/** A button that asks why something happened. The space-time diagram shows the answer. */
+/** A button that asks why something happened. The message diagram shows the answer. */
 export function WhyButton({ question, shard, eventText, children }: WhyButtonProps) {
   const askWhy = useViewState((state) => state.askWhy);
   return (

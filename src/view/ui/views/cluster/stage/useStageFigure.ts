@@ -165,7 +165,7 @@ class StageController {
     });
   }
 
-  /** Highlights the message under the pointer on the stage and in the space-time diagram. */
+  /** Highlights the message under the pointer on the stage and in the message diagram. */
   #pointAtMessages(): void {
     const { viewport } = this.#elements;
     const { signal } = this.#lifetime;
