@@ -213,11 +213,16 @@ const features: Readonly<Record<string, readonly string[]>> = {
 /** These folders form the lowest layer of view/ui together, so they have no row of their own. */
 const foundationFolders = ["shared/actions", "shared/browser", "shared/hooks", "shared/startup"];
 
+/** These folders only group some files of the feature around them, and share its row. */
+const innerFolders = ["views/spacetime/export"];
+
 function uiLayer(path: string, imported: readonly string[]): Layer {
   // Forms are an edge: what users type is checked there with a schema.
   const packages = [...pagePackages, "zod", "uqr"];
   // The map is the only part of the interface that starts workers of its own.
   if (path === `${ui}/views/map`) packages.push("comlink");
+  // The diagram's slides are saved as a zip file.
+  if (path === `${ui}/views/spacetime`) packages.push("fflate");
   return { path, layers: [...belowUi, ...imported], packages };
 }
 
@@ -371,7 +376,7 @@ describe("the source", () => {
   it("has a row for each folder of view/ui, which names only features below it", () => {
     const folders = new Set(within([ui]).map(({ file }) => posix.dirname(file)));
     expect([...folders].filter((folder) => !layers.some(({ path }) => path === folder)).sort()).toEqual(
-      foundationFolders.map(inUi),
+      [...foundationFolders, ...innerFolders].map(inUi),
     );
     expect(Object.keys(features).filter((feature) => !folders.has(inUi(feature)))).toEqual([]);
     expect(rowsThatLookUp(features)).toEqual([]);

@@ -1,0 +1,48 @@
+/** The "Export" button of the message diagram, and its menu of file formats. */
+import { Menu } from "@base-ui/react/menu";
+import { Download } from "lucide-react";
+import { createContext, useContext } from "react";
+import { lazyModule } from "../../../../../base/lazyModules.ts";
+import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
+import type { DiagramContent } from "../../../../layout/messageDiagram/diagramContent.ts";
+import { useOverlay } from "../../../shared/controls/lazyComponent.tsx";
+import { MenuItemLabel } from "../../../shared/controls/MenuItemLabel.tsx";
+import { PopupButton, type PopupProps } from "../../../shared/controls/PopupButton.tsx";
+import { PopupMenu } from "../../../shared/controls/PopupMenu.tsx";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+
+interface ExportMenuProps {
+  /** Undefined while the diagram is loading. */
+  readonly content: DiagramContent | undefined;
+  readonly title: string;
+}
+
+const shivizLog = lazyModule(() => import("./saveShivizLog.ts"));
+
+/** `PopupButton` passes no props of ours to its popup. */
+const ExportContext = createContext<ExportMenuProps>({ content: undefined, title: "" });
+
+function FormatMenu(props: PopupProps) {
+  const services = useServices();
+  useContext(ExportContext);
+  useOverlay(props.isOpen ? () => props.onOpen(false) : undefined);
+  const saveLog = async (): Promise<void> => (await shivizLog.load()).saveShivizLog(services);
+  return (
+    <PopupMenu {...props}>
+      <Menu.Item className="menu-item" onClick={() => void notifyOnError(services, saveLog)}>
+        <MenuItemLabel name="ShiViz log" note="Every event of the run" />
+      </Menu.Item>
+    </PopupMenu>
+  );
+}
+
+export function ExportMenu(props: ExportMenuProps) {
+  return (
+    <ExportContext value={props}>
+      <PopupButton kind="quiet" popupKind="menu" popup={FormatMenu}>
+        <Download size={16} aria-hidden="true" />
+        Export
+      </PopupButton>
+    </ExportContext>
+  );
+}
