@@ -10,10 +10,11 @@ import { Timeline } from "../model/history/checkpointTimeline.ts";
 import { Replay } from "../model/history/replay.ts";
 import { buildFollowedItem } from "../model/observers/following/followedFrame.ts";
 import type { ItemTrace } from "../model/observers/following/itemTrace.ts";
-import { ItemTracer } from "../model/observers/following/itemTracer.ts";
+import { ItemTracer, type SavedTrace } from "../model/observers/following/itemTracer.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { FollowedItem } from "../model/protocol/following/followedItem.ts";
+import type { ItemSteps, ItemStepsQuestion } from "../model/protocol/following/itemSteps.ts";
 import type { RunInputs, RunMoment } from "../model/protocol/session.ts";
 import type { RealClock } from "./realClock.ts";
 import type { ShardStep, StepSource } from "./stepSearch.ts";
@@ -37,6 +38,8 @@ export class ItemFollower {
   /** Counts across frames, because during playback a frame has only a few events. */
   readonly #isCheckDue = throttleCheck(() => true);
   #replay: Replay | undefined;
+  /** The moment that was asked for last. */
+  #lastMoment: ShownMoment | undefined;
   /** True if the last frame had the item. */
   #isShown = false;
 
@@ -45,14 +48,12 @@ export class ItemFollower {
     this.#dataset = dataset;
     this.#clock = clock;
     this.#timeline = new Timeline(inputs, dataset).record({
-      attach: (run, savedTraces: readonly ItemTrace[] | undefined) => {
+      attach: (run, savedTraces: readonly SavedTrace[] | undefined) => {
         for (const { state } of run.clusters) monitorOf(state).endWaiting();
-        const tracers = run.clusters.map(
-          ({ state }, shard) => new ItemTracer(state, id, structuredClone(savedTraces?.[shard])),
-        );
+        const tracers = run.clusters.map((cluster, shard) => new ItemTracer(cluster, id, savedTraces?.[shard]));
         this.#tracers.set(run, tracers);
       },
-      save: (run) => structuredClone(this.#readTraces(run)),
+      save: (run) => this.#getTracers(run).map((tracer) => tracer.save()),
     });
   }
 
@@ -62,17 +63,38 @@ export class ItemFollower {
   }
 
   /** Returns undefined if the copy needs more than `budgetMs` of real time to get there. The next call continues. */
-  describe({ inputs, moment, shard }: ShownMoment, budgetMs: number): FollowedItem | undefined {
+  describe(shown: ShownMoment, budgetMs: number): FollowedItem | undefined {
+    const run = this.#advance(shown, budgetMs * (this.#isShown ? SHOWN_BUDGET_FACTOR : 1));
+    this.#isShown = run !== undefined;
+    if (run === undefined) return undefined;
+    const { shard, tracer } = this.#findHome(run, shown.shard);
+    return buildFollowedItem(getShard(run, shard).state, tracer.read(), shard, run.at);
+  }
+
+  get lastMoment(): ShownMoment | undefined {
+    return this.#lastMoment;
+  }
+
+  /** Like {@link describe}, but for a range of steps. */
+  listSteps(question: ItemStepsQuestion, shown: ShownMoment, budgetMs: number): ItemSteps | undefined {
+    const run = this.#advance(shown, budgetMs);
+    if (run === undefined) return undefined;
+    const { shard, tracer } = this.#findHome(run, shown.shard);
+    return { ...tracer.readLog().list(question, run.at), shard };
+  }
+
+  #advance(shown: ShownMoment, budgetMs: number): Run | undefined {
+    const { inputs, moment } = shown;
+    this.#lastMoment = shown;
     const replay = this.#planReplay(inputs, moment);
     this.#replay = replay;
-    const end = this.#clock.now() + budgetMs * (this.#isShown ? SHOWN_BUDGET_FACTOR : 1);
+    const end = this.#clock.now() + budgetMs;
     const shouldStop = (): boolean => {
       if (!this.#isCheckDue()) return false;
       this.#timeline.checkpointIfDue(replay.run, moment);
       return this.#clock.now() >= end;
     };
-    this.#isShown = replay.hasFound || replay.advance(shouldStop);
-    return this.#isShown ? this.#build(replay.run, shard) : undefined;
+    return replay.hasFound || replay.advance(shouldStop) ? replay.run : undefined;
   }
 
   traceSteps(inputs: RunInputs): StepSource<ShardStep> {
@@ -104,14 +126,17 @@ export class ItemFollower {
     if (!hasSamePast || (inputs.commands[executedCount]?.at ?? NEVER) < run.nextCommandAt) this.#replay = undefined;
   }
 
-  #readTraces(run: Run): readonly ItemTrace[] {
-    return assertDefined(this.#tracers.get(run), "a run's tracers").map((tracer) => tracer.read());
+  #getTracers(run: Run): readonly ItemTracer[] {
+    return assertDefined(this.#tracers.get(run), "a run's tracers");
   }
 
-  #build(run: Run, shownShard: number): FollowedItem {
-    const traces = this.#readTraces(run);
-    const homeShard = traces.findIndex(({ records }) => records.length > 0);
+  #readTraces(run: Run): readonly ItemTrace[] {
+    return this.#getTracers(run).map((tracer) => tracer.read());
+  }
+
+  #findHome(run: Run, shownShard: number): { readonly shard: number; readonly tracer: ItemTracer } {
+    const homeShard = this.#readTraces(run).findIndex(({ records }) => records.length > 0);
     const shard = homeShard < 0 ? shownShard : homeShard;
-    return buildFollowedItem(getShard(run, shard).state, assertDefined(traces[shard], "a trace"), shard, run.at);
+    return { shard, tracer: assertDefined(this.#getTracers(run)[shard], "a tracer") };
   }
 }

@@ -5,6 +5,7 @@ import type { RunPosition } from "../model/cluster/run.ts";
 import type { Timeline } from "../model/history/checkpointTimeline.ts";
 import { StepTracer } from "../model/observers/steps/stepTracer.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
+import type { ItemSteps, ItemStepsQuestion } from "../model/protocol/following/itemSteps.ts";
 import type { Frame } from "../model/protocol/frame.ts";
 import type { RunInputs, RunMoment, SeekDestination } from "../model/protocol/session.ts";
 import type {
@@ -15,11 +16,13 @@ import type {
   StepScope,
 } from "../model/protocol/steps/steps.ts";
 import { ItemFollower, type ShownMoment } from "./itemFollower.ts";
-import type { RealClock } from "./realClock.ts";
+import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import { findHorizon, findStep, type ShardStep, type StepSearch, type StepSource } from "./stepSearch.ts";
 
 /** How long a frame waits for the followed item. A longer wait is split over frames that lack the item. */
 const FOLLOW_BUDGET_MS = 250;
+/** How long a query traces before it lets a frame through. */
+const QUERY_SLICE_MS = 12;
 
 export interface StepRequest {
   readonly shown: ShownMoment;
@@ -135,6 +138,26 @@ export class RunStepper {
     const followedItem: Frame["followedItem"] =
       item && deepEqual(endedScope, { item: followedId }) ? { ...item, isAtEnd: true } : item;
     return { ...frame, stepOutcome, followedItem, isTracing: followedItem === undefined };
+  }
+
+  /** `capture` gives the run's present moment. During playback that is ahead of the page, which shows the last frame. */
+  async listSteps(
+    question: ItemStepsQuestion,
+    capture: () => Promise<ShownMoment & { readonly isPlaying: boolean }>,
+  ): Promise<ItemSteps> {
+    let follower: ItemFollower | undefined;
+    for (;;) {
+      const present = await capture();
+      const { inputs, isPlaying } = present;
+      // A late question about another item must not replace the follower that frames use.
+      follower =
+        [this.#follower, follower].find((candidate) => candidate?.serves(question.id, inputs)) ??
+        new ItemFollower(question.id, inputs, this.#getDataset(inputs), this.#clock);
+      const shown = isPlaying ? (follower.lastMoment ?? present) : present;
+      const steps = follower.listSteps(question, shown, QUERY_SLICE_MS);
+      if (steps !== undefined) return steps;
+      await yieldToOtherTasks(this.#clock);
+    }
   }
 
   #findEndedScope(shownMoment: ShownMoment): StepScope | undefined {

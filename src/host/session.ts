@@ -126,13 +126,20 @@ export class HostedSession implements ControllableSession {
   /** Undefined until the code for queries has been loaded. */
   #getQueries(): RunQueryHandlers | undefined {
     if (queriesModule.loaded === undefined) return undefined;
-    this.#queries ??= new queriesModule.loaded.RunQueryHandler(this.#queue, this.#clock, () => ({
+    if (this.#queries !== undefined) return this.#queries;
+    const handler = new queriesModule.loaded.RunQueryHandler(this.#queue, this.#clock, () => ({
       ...this.#player.requireRun(),
       runId: this.#runId,
       hasFailed: this.#player.runError !== undefined,
     }));
+    this.#queries = Object.assign(handler, { itemSteps: this.#listItemSteps });
     return this.#queries;
   }
+
+  readonly #listItemSteps: RunQueryHandlers["itemSteps"] = async (question) =>
+    (await this.#loadStepper()).listSteps(question, () =>
+      this.#queue.enqueue(async () => ({ ...this.#captureMoment(), isPlaying: this.#player.status().isPlaying })),
+    );
 
   /** Replays the new run before replacing the open one, so that an error leaves the open run intact. */
   open(inputs: RunInputs, to: SeekDestination): Promise<boolean> {

@@ -6,6 +6,7 @@ import { type Micros, micros, ZERO } from "../../src/base/units.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { Chronicle, Explanation, WhyQuestion } from "../../src/model/protocol/events/chronicle.ts";
+import type { ItemSteps, ItemStepsQuestion } from "../../src/model/protocol/following/itemSteps.ts";
 import type { Frame, MessageFrame } from "../../src/model/protocol/frame.ts";
 import type { Item } from "../../src/model/protocol/item.ts";
 import type { ConflictQuestion, Conflicts } from "../../src/model/protocol/leaderless/conflict.ts";
@@ -210,6 +211,10 @@ export class FakeSession implements ClusterSession, SessionActivity {
   explanationNow: Explanation | undefined;
   readonly whyAsked: WhyQuestion[] = [];
 
+  /** The canned result of the `itemSteps` query. */
+  itemStepsNow: ItemSteps | undefined;
+  readonly itemStepsAsked: ItemStepsQuestion[] = [];
+
   /** The query handlers, which a test may replace. */
   readonly answers: RunQueryHandlers = {
     search: async (query) => {
@@ -236,6 +241,11 @@ export class FakeSession implements ClusterSession, SessionActivity {
         message: flight?.summary && { summary: flight.summary },
         outcome: flight ? { kind: "inFlight", at: flight.deliverAt } : { kind: "unsent" },
       };
+    },
+    itemSteps: async (question) => {
+      this.itemStepsAsked.push(question);
+      const now = this.#frame.virtualNow;
+      return this.itemStepsNow ?? { now, shard: 0, steps: [], messages: [], hasEarlier: false, hasLater: false };
     },
     itemCopies: async () => [],
     resultVectors: async ({ query, item }) => ({

@@ -4,9 +4,11 @@
  */
 import { deepEqual } from "../../../base/equality.ts";
 import { type Address, type ClientId, type LogIndex, type ReplicaId, slotOf } from "../../../base/ids.ts";
+import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { ClientRecord, InFlightMessage, LostMessage, ReplicaRecord } from "../../cluster/world.ts";
 import type { Command } from "../../protocol/commands.ts";
+import type { EventId } from "../../protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import { FAULTS } from "../../protocol/faults/faultTable.ts";
 import type { ItemMessage, ItemStep, ReplicaStep } from "../../protocol/following/followedItem.ts";
@@ -14,21 +16,34 @@ import type { Snapshot } from "../../protocol/replication/log.ts";
 import type { StepRecord } from "../../protocol/replication/replicaWork.ts";
 import { addObserver } from "../combineObservers.ts";
 import { monitorOf } from "../monitor.ts";
+import { StatusTracker } from "../steps/statusTracker.ts";
 import { mayChangeCopy, readDiskCopy } from "./diskCopy.ts";
 import { createItemTrace, type DiskCopy, type ItemTrace, setBounded } from "./itemTrace.ts";
 import { type MessageEvent, trackDelivery, trackLoss, trackSending } from "./messageTracking.ts";
 import { trackAfterRead, trackOperations } from "./operationTracking.ts";
+import { StepLog } from "./stepLog.ts";
 import { isOlderThan, resolveItem } from "./versionRecords.ts";
 
 type Flights = readonly (InFlightMessage | LostMessage)[];
 
 /** An event whose effects may not be complete yet. */
 interface OpenEvent {
+  readonly id: EventId;
   /** Undefined for a command. */
   readonly actor: Address | undefined;
   readonly position: { readonly at: ClusterState["now"]; readonly event: number };
+  readonly received: InFlightMessage | undefined;
   readonly flights: Flights[number][];
   readonly examine: (flights: Flights) => ItemStep | undefined;
+}
+
+export interface SavedTrace {
+  readonly trace: ItemTrace;
+  readonly log: StepLog;
+}
+
+function copyTrace({ trace, log }: SavedTrace): SavedTrace {
+  return { trace: structuredClone(trace), log: new StepLog(log) };
 }
 
 function toMessages(events: readonly MessageEvent[]): readonly ItemMessage[] {
@@ -46,12 +61,18 @@ function findRejection(flight: InFlightMessage | undefined, effects: StepRecord[
 export class ItemTracer {
   readonly #state: ClusterState;
   readonly #trace: ItemTrace;
+  readonly #log: StepLog;
+  readonly #status: StatusTracker;
   #openEvent: OpenEvent | undefined;
 
   /** Without `saved`, the run must not have begun. */
-  constructor(state: ClusterState, id: string, saved?: ItemTrace) {
+  constructor(cluster: LocalCluster, id: string, saved?: SavedTrace) {
+    const { state } = cluster;
+    const { trace, log } = saved === undefined ? { trace: createItemTrace(id), log: new StepLog() } : copyTrace(saved);
     this.#state = state;
-    this.#trace = saved ?? createItemTrace(id);
+    this.#trace = trace;
+    this.#log = log;
+    this.#status = new StatusTracker(cluster);
     if (saved === undefined) {
       this.#trace.latest = state.replicas[0]?.disk.snapshot.items.find((item) => item.id === id);
       this.#readDisks();
@@ -59,6 +80,7 @@ export class ItemTracer {
     addObserver(state, {
       replica: (replicaId, record, flight) => this.#beginReplicaEvent(replicaId, record, flight),
       client: (clientId, record, flight) => this.#beginClientEvent(clientId, record, flight),
+      controllerReceived: () => this.read(),
       onSend: (flight) => this.#noteMessage(flight),
       onMessageLost: (flight) => this.#noteMessage(flight),
       fact: (event) => this.#noteFact(event),
@@ -79,12 +101,32 @@ export class ItemTracer {
     trace.step = step;
     trackAfterRead(trace, step);
     trace.hasLaterFault = false;
+    const { id, received, flights } = openEvent;
+    const copies = [...trace.replicas].map(([replicaId, { disk }]) => ({ ...disk.copy, replicaId }));
+    const recorded = { id, at: position.at, step, status: this.#status.read(), copies };
+    this.#log.append(recorded, received === undefined ? flights : [received, ...flights]);
     return trace;
   }
 
-  #begin(actor: Address | undefined, examine: OpenEvent["examine"]): void {
+  /** Call this only between events. */
+  readLog(): StepLog {
+    this.read();
+    return this.#log;
+  }
+
+  save(): SavedTrace {
+    return copyTrace({ trace: this.read(), log: this.#log });
+  }
+
+  #begin(
+    actor: Address | undefined,
+    received: InFlightMessage | undefined,
+    examine: OpenEvent["examine"],
+    id: EventId = this.#state.counters.eventsProcessed,
+  ): void {
     const { now: at, counters } = this.#state;
-    this.#openEvent = { actor, position: { at, event: counters.eventsProcessed }, flights: [], examine };
+    if (received !== undefined) this.#log.update(received, true);
+    this.#openEvent = { id, actor, position: { at, event: counters.eventsProcessed }, received, flights: [], examine };
   }
 
   #noteMessage(flight: Flights[number]): void {
@@ -96,6 +138,7 @@ export class ItemTracer {
     }
     // A command drops, delays and duplicates messages before its other effects are complete.
     const trace = openEvent?.actor === undefined ? this.#trace : this.read();
+    this.#log.update(flight, false);
     if ("lostAt" in flight) trackLoss(trace, this.#state, flight);
     else if (!trace.flights.has(flight.id)) trackSending(trace, this.#state, flight);
   }
@@ -108,7 +151,7 @@ export class ItemTracer {
     const trace = this.read();
     const received = trackDelivery(trace, flight);
     const changed = trackOperations(trace, this.#state, clientId, record, received?.records ?? []);
-    this.#begin(clientId, (flights) => {
+    this.#begin(clientId, flight, (flights) => {
       const sentEvents = this.#trackSending(flights);
       const changedRequestId = [received, ...sentEvents].find((event) => event?.isFirstOfKind)?.message.requestId;
       const operationTrace =
@@ -129,6 +172,7 @@ export class ItemTracer {
     flight: InFlightMessage | undefined,
   ): void {
     const trace = this.read();
+    this.#status.noteReplica(replicaId, observed);
     const [replica, member] = [trace.replicas.get(replicaId), this.#state.replicas[slotOf(replicaId)]];
     if (replica === undefined || member === undefined) return;
     const received = trackDelivery(trace, flight);
@@ -142,7 +186,7 @@ export class ItemTracer {
     const isLeader = role === "leader";
     const isQueued = member.conditions.paused || queueDelay > 0;
     const hasBecomeLeader = effects.some((effect) => effect.kind === "report" && effect.event.kind === "becameLeader");
-    this.#begin(replicaId, (flights) => {
+    this.#begin(replicaId, flight, (flights) => {
       const diskAfter = mayChange ? this.#readDisk(member, lastApplied) : diskBefore;
       replica.disk = diskAfter;
       if (mayChange && !isLeader)
@@ -205,6 +249,11 @@ export class ItemTracer {
   }
 
   #noteFact(event: ClusterEvent): void {
+    this.#traceFact(event);
+    this.#status.noteFact(event);
+  }
+
+  #traceFact(event: ClusterEvent): void {
     const { fact } = event;
     if (fact.kind === "commandDone") this.#beginCommand(fact.command, event);
     else if (fact.kind === "cutEnded") this.#beginCommand({ kind: "heal" }, event);
@@ -221,7 +270,7 @@ export class ItemTracer {
     // An open command reads the disks anyway.
     if (this.#openEvent !== undefined && this.#openEvent.actor === undefined) return;
     this.read();
-    this.#begin(undefined, () => void this.#readDisks());
+    this.#begin(undefined, undefined, () => void this.#readDisks());
   }
 
   #beginCommand(command: Command, event: ClusterEvent): void {
@@ -233,11 +282,12 @@ export class ItemTracer {
         ? trace.flights.has(command.flight)
         : command.kind in FAULTS || command.kind === "restoreBackup";
     const wasUnfinished = this.#isUnfinished();
-    this.#begin(undefined, () => {
+    const examine = (): ItemStep | undefined => {
       this.#readDisks();
       trace.hasLaterFault ||= isFault;
       return isFault && (wasUnfinished || this.#isUnfinished()) ? { kind: "fault", event } : undefined;
-    });
+    };
+    this.#begin(undefined, undefined, examine, -event.sequence);
   }
 
   #noteRestore({ items }: Snapshot): void {
