@@ -84,6 +84,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "drawing/figures": [],
   "drawing/productImages": [],
   "drawing/following": ["drawing/figures", "drawing/productImages"],
+  "drawing/messageDiagram": ["drawing/figures"],
   "drawing/timeAxis": [],
   "files/imageExport": ["drawing/figures"],
   "files/importVectors": [],
