@@ -1,5 +1,5 @@
 /** Sharp enough for a slide. */
-const PIXEL_RATIO = 2;
+export const PIXEL_RATIO = 2;
 
 const FAILURE = "The browser could not create the image.";
 

@@ -10,6 +10,7 @@ import { MenuItemLabel } from "../../../shared/controls/MenuItemLabel.tsx";
 import { PopupButton, type PopupProps } from "../../../shared/controls/PopupButton.tsx";
 import { PopupMenu } from "../../../shared/controls/PopupMenu.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
+import type { DiagramFormat } from "./exportDiagram.ts";
 
 interface ExportMenuProps {
   /** Undefined while the diagram is loading. */
@@ -17,6 +18,15 @@ interface ExportMenuProps {
   readonly title: string;
 }
 
+const FORMATS: readonly { readonly format: DiagramFormat; readonly name: string; readonly note?: string }[] = [
+  { format: "svg", name: "Figure (SVG)" },
+  { format: "png", name: "Figure (PNG)" },
+  { format: "mermaid", name: "Mermaid text" },
+  { format: "printedSlides", name: "Slides", note: "One page for each step, to print or save as PDF" },
+  { format: "zippedSlides", name: "Slides (zip of SVG files)" },
+];
+
+const diagramFiles = lazyModule(() => import("./exportDiagram.ts"));
 const shivizLog = lazyModule(() => import("./saveShivizLog.ts"));
 
 /** `PopupButton` passes no props of ours to its popup. */
@@ -24,11 +34,24 @@ const ExportContext = createContext<ExportMenuProps>({ content: undefined, title
 
 function FormatMenu(props: PopupProps) {
   const services = useServices();
-  useContext(ExportContext);
+  const { content, title } = useContext(ExportContext);
   useOverlay(props.isOpen ? () => props.onOpen(false) : undefined);
+  const save = async (format: DiagramFormat): Promise<void> =>
+    content && (await diagramFiles.load()).exportDiagram(format, content, title, services);
   const saveLog = async (): Promise<void> => (await shivizLog.load()).saveShivizLog(services);
   return (
     <PopupMenu {...props}>
+      {FORMATS.map(({ format, name, note }) => (
+        <Menu.Item
+          key={format}
+          className="menu-item"
+          disabled={content === undefined}
+          onClick={() => void notifyOnError(services, () => save(format))}
+        >
+          <MenuItemLabel name={name} note={note} />
+        </Menu.Item>
+      ))}
+      <Menu.Separator className="menu-line" />
       <Menu.Item className="menu-item" onClick={() => void notifyOnError(services, saveLog)}>
         <MenuItemLabel name="ShiViz log" note="Every event of the run" />
       </Menu.Item>

@@ -1,0 +1,20 @@
+/** Cuts a message diagram off after one of its steps. */
+import type { ArrowEnd, DiagramArrow, DiagramContent } from "./diagramContent.ts";
+
+/** The diagram as it was after its first `stepCount` steps (at least one). It keeps all of its columns. */
+export function truncateDiagram(content: DiagramContent, stepCount: number): DiagramContent {
+  if (stepCount >= content.steps.length) return content;
+  const steps = content.steps.slice(0, stepCount);
+  const now = steps.at(-1)?.at ?? content.now;
+  const hasHappened = ({ at, step }: ArrowEnd): boolean => (step === undefined ? at <= now : step < stepCount);
+  const arrows = content.arrows
+    .filter(({ start }) => hasHappened(start))
+    .map(
+      (arrow): DiagramArrow =>
+        hasHappened(arrow.end) ? arrow : { ...arrow, fate: "inFlight", end: { at: arrow.end.at, step: undefined } },
+    );
+  const operations = content.operations
+    .filter(({ firstStep = 0 }) => firstStep < stepCount)
+    .map((operation) => ((operation.lastStep ?? 0) < stepCount ? operation : { ...operation, lastStep: undefined }));
+  return { ...content, steps, arrows, operations, now };
+}
