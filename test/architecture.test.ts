@@ -119,7 +119,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "views/parts/diagramFrame": ["teaching/presenter", "views/parts/compactCluster"],
   "views/logs": ["drawing/figures", "teaching/lessons", "views/parts/diagramFrame"],
   "views/history": ["teaching/lessons", "views/parts/diagramFrame"],
-  "views/spacetime": ["drawing/figures", "files/imageExport", "views/parts/compactCluster"],
+  "views/spacetime": ["drawing/figures", "drawing/messageDiagram", "files/imageExport", "views/parts/compactCluster"],
   "views/map": [
     "drawing/figures",
     "drawing/productImages",
