@@ -86,7 +86,13 @@ interface SheetProps extends Pick<Box, "width" | "height"> {
 
 export function Sheet({ diagram: { title, palette }, description, width, height, children }: SheetProps): ReactNode {
   return (
-    <svg width={width} height={height} viewBox={`0 0 ${width} ${height}`} fontFamily={palette.font}>
+    <svg
+      width={width}
+      height={height}
+      viewBox={`0 0 ${width} ${height}`}
+      fontFamily={palette.font}
+      textRendering="geometricPrecision"
+    >
       <title>{title}</title>
       <desc>{description}</desc>
       <rect width={width} height={height} fill={palette.surface} />

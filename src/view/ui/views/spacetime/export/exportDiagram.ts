@@ -4,7 +4,6 @@ import { strToU8, zipSync } from "fflate";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { DiagramContent } from "../../../../layout/messageDiagram/diagramContent.ts";
 import { describeQuorumSettings } from "../../../../narration/replication/quorumSettingsText.ts";
-import { formatPercent } from "../../../../store/format.ts";
 import { assertCanvasReadable } from "../../../drawing/figures/canvasNoise.ts";
 import { type Palette, readPalette } from "../../../drawing/figures/palette.ts";
 import { stableTermHues } from "../../../drawing/figures/termHues.ts";
@@ -21,6 +20,8 @@ export type DiagramFormat = "svg" | "png" | "mermaid" | "printedSlides" | "zippe
 const MAX_CANVAS_SIDE_PX = 16_384;
 const MAX_CANVAS_PIXELS = 16_000_000;
 const MAX_NAME_WORDS = 6;
+/** More slides than this take long enough to need a notice. */
+const MAX_QUICK_SLIDES = 40;
 
 function readLightPalette(): Palette {
   const probe = document.body.appendChild(document.createElement("div"));
@@ -42,8 +43,7 @@ async function makePng(diagram: ExportedDiagram, notify: (text: string) => void)
   const [width, height] = [figure.width.baseVal.value, figure.height.baseVal.value];
   const maxRatio = Math.min(MAX_CANVAS_SIDE_PX / height, Math.sqrt(MAX_CANVAS_PIXELS / (width * height)));
   const scale = Math.min(1, maxRatio / PIXEL_RATIO);
-  if (scale < 1)
-    notify(`The diagram is so long that the PNG has ${formatPercent(scale)} of the usual resolution. SVG stays sharp.`);
+  if (scale < 1) notify("The diagram is so long that the PNG has a lower resolution. The SVG stays sharp.");
   return svgToPng(toSvgFile(figure), width * scale, height * scale);
 }
 
@@ -85,6 +85,8 @@ export async function exportDiagram(
   ];
   const diagram = { content, title, footLines, palette: readLightPalette(), hueOf: stableTermHues(lanes.leaderships) };
   const name = buildFileName(title);
+  if (format.endsWith("Slides") && content.steps.length > MAX_QUICK_SLIDES)
+    notify(`Preparing ${content.steps.length} slides.`);
   switch (format) {
     case "svg":
       return download(`${name}.svg`, new Blob([toSvgFile(renderFigure(diagram))], { type: "image/svg+xml" }));

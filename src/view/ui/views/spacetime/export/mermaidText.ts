@@ -61,6 +61,9 @@ export function formatMermaid(content: DiagramContent, title: string, footLines:
     `title ${escapeText(title)}`,
     ...footLines.map((line) => `%% ${line}`),
     ...columns.map(({ address, name, detail }) => `participant ${nameOf(address)} as ${withRemarks(name, detail)}`),
+    ...(steps[0]?.status.members ?? [])
+      .filter(({ address, role }) => role === "leader" && columns.some((column) => column.address === address))
+      .map(({ address, term }) => `Note over ${nameOf(address)}: leader, term ${term}`),
     ...steps.flatMap((step, index) => [
       ...arrowsAbove(index),
       ...operations
