@@ -303,7 +303,16 @@ export class FakeSession implements ClusterSession, SessionActivity {
     },
     chronicle: async (span) => {
       const { runId } = this.#frame;
-      const nothing = { runId, branch: 0, ...span, isTruncated: false, initialStates: [], events: [], messages: [] };
+      const nothing = {
+        runId,
+        branch: 0,
+        ...span,
+        isTruncated: false,
+        initialStates: [],
+        initialStatus: { members: [], disconnectedLinks: [] },
+        events: [],
+        messages: [],
+      };
       return this.chronicleNow ?? nothing;
     },
     why: async (question) => {

@@ -16,7 +16,6 @@ import { settingsForEveryMode } from "../../src/model/protocol/comparison.ts";
 import { REPLICA_ITEM_STATES } from "../../src/model/protocol/replication/replicaContents.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
 import { handlePhoneRequest } from "../../src/phone/run/workerProtocol.ts";
-import { buildLifelineIntervals } from "../../src/view/layout/events/spacetime.ts";
 import { formatExplanation } from "../../src/view/narration/events/causalExplanation.ts";
 import { summarizeGuarantees } from "../../src/view/narration/guarantees/guaranteeText.ts";
 import { selectStory } from "../../src/view/narration/selectStory.ts";
@@ -113,12 +112,13 @@ it("calls an order discarded on its phone, its receipt and the projector", async
 
 it("starts every lifeline again as a follower, even after a crash", async () => {
   const session = await openPausedSession(compileRestore({}, CRASH), END);
-  const intervals = buildLifelineIntervals(await session.query("chronicle", SPAN));
-  expect(
-    intervals
-      .filter(({ from, to }) => from <= RESTORED_AT && to > RESTORED_AT)
-      .map(({ state, role }) => `${state} ${role}`),
-  ).toEqual(["up follower", "up follower", "up follower"]);
+  const { events } = await session.query("chronicle", SPAN);
+  const restored = events.findLast(({ at, status }) => at <= RESTORED_AT && status !== undefined);
+  expect(restored?.status?.members.map(({ state, role }) => `${state} ${role}`)).toEqual([
+    "up follower",
+    "up follower",
+    "up follower",
+  ]);
 });
 
 it.each([

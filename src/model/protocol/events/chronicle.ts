@@ -9,6 +9,7 @@ import type { LeaderlessClaim, LeaderlessEffects } from "../leaderless/leaderles
 import type { MessageSummary } from "../network/messageSummary.ts";
 import type { MessageShape } from "../network/messages.ts";
 import type { Role, TimerKind } from "../replication/step.ts";
+import type { ClusterStatus } from "../steps/clusterStatus.ts";
 import type { ClusterEvent, CommandSource } from "./events.ts";
 
 /** An event's index among all that the cluster and its clients process, or a command's negated sequence number. */
@@ -54,6 +55,8 @@ export interface ChronicleEvent {
   /** Effects of the event on a replica in a leaderless cluster; undefined if there is nothing to describe. */
   readonly leaderlessEffects?: LeaderlessEffects | undefined;
   readonly inSyncRequest?: InSyncRequest;
+  /** The leaders, terms and faults after the event; absent if the event changed none of them. */
+  readonly status?: ClusterStatus;
 }
 
 export type LossReason =
@@ -106,6 +109,7 @@ export interface Chronicle {
   /** True if the limit of events shortened the span. */
   readonly isTruncated: boolean;
   readonly initialStates: readonly InitialReplicaState[];
+  readonly initialStatus: ClusterStatus;
   /** Absent if the cluster has no controller. */
   readonly controller?: InitialControllerState | undefined;
   readonly events: readonly ChronicleEvent[];

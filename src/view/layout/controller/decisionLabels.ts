@@ -1,6 +1,5 @@
 /** Short labels for the controller's decisions in message diagrams. */
 
-import type { ChronicleEvent } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import { displayName } from "../../names/shownNames.ts";
 
@@ -17,9 +16,4 @@ export function labelDecision({ fact }: ClusterEvent): string | undefined {
     default:
       return undefined;
   }
-}
-
-/** Empty for an event without a decision. */
-export function labelDecisions({ facts }: ChronicleEvent): string {
-  return facts.flatMap((event) => labelDecision(event) ?? []).join(", ");
 }

@@ -80,7 +80,7 @@ export const viewActions = {
       dialog: undefined,
     };
   },
-  selectInSpacetime: (_, spacetimeSelection: DiagramSelection): StateChange => ({ spacetimeSelection }),
+  selectInSpacetime: (_, spacetimeSelection: DiagramSelection | undefined): StateChange => ({ spacetimeSelection }),
   chooseWhatToCompare: (_, compareChoices: CompareChoices): StateChange => ({ compareChoices }),
   /** Opens the map with the current search on two replicas, which may need the side panel's width. */
   openMapPair: (state, mapPair: ReplicaPair): StateChange =>

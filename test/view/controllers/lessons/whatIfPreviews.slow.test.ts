@@ -23,7 +23,7 @@ import { actionById } from "../../../../src/view/ui/shared/actions/actions.ts";
 import { performAction } from "../../../../src/view/ui/shared/actions/performAction.ts";
 import { captureOpenRun } from "../../../../src/view/ui/shell/share/runContent.ts";
 import { SANDBOX_ACTIONS } from "../../../../src/view/ui/teaching/lessons/sandbox.ts";
-import { EventLoader } from "../../../../src/view/ui/views/spacetime/eventLoader.ts";
+import { ChronicleWindow } from "../../../../src/view/ui/views/spacetime/chronicleWindow.ts";
 import { caseCount, isLongSuite } from "../../../support/cases.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { planInline } from "../../../support/inlineServices.ts";
@@ -173,15 +173,10 @@ it("resets the value when a dialog or a view without preview support opens", asy
 it("keeps the preview's messages out of the real run's message diagram", async () => {
   const { page, offer } = await atAnswer("one-write");
   onTestFinished(startWhatIf(page, offer));
-  const whole = async (feed: EventLoader) => {
-    await vi.waitFor(() => {
-      feed.want(0, offer.end);
-      expect(feed.passage.to).toBe(page.store.getState().extent.end + 1);
-    });
-    return feed.passage;
-  };
-  const own = await whole(new EventLoader(page, () => undefined));
-  const feed = new EventLoader(page, () => undefined);
+  const whole = (window: ChronicleWindow) =>
+    window.load(assertDefined(page.frames.latest, "a frame"), page.store.getState().extent.end, 100_000);
+  const own = await whole(new ChronicleWindow(page.session));
+  const feed = new ChronicleWindow(page.session);
   await move(page, 0, 0);
   expect(await whole(feed)).not.toEqual(own);
   page.store.getState().resetWhatIf();

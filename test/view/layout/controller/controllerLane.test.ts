@@ -3,18 +3,10 @@ import { expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { CONTROLLER, nameOf } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
-import { labelDecisions } from "../../../../src/view/layout/controller/decisionLabels.ts";
 import { extractMessageSequence } from "../../../../src/view/layout/events/messageSequence.ts";
 import { ShivizWriter } from "../../../../src/view/layout/events/shivizLog.ts";
-import {
-  buildLifelineIntervals,
-  EMPTY_SEGMENT,
-  layoutLifelines,
-  type RunSegment,
-} from "../../../../src/view/layout/events/spacetime.ts";
-import { extendSegment } from "../../../../src/view/layout/events/spacetimeSegments.ts";
-import { isNotable } from "../../../../src/view/ui/views/spacetime/eventText.ts";
 import { chronicleOf, controllerInputs } from "../../../support/controllerChronicles.ts";
+import { drawChronicle } from "../../../support/diagramStories.ts";
 
 const inputs = controllerInputs([
   { at: "1s", do: "crashController", for: "1s" },
@@ -39,21 +31,21 @@ it("attributes no message to another sender's event, not even a killed replica's
   expect(chronicle.messages.filter(({ from, sentIn = 0 }) => senders.get(sentIn) !== from)).toEqual([]);
 });
 
-it("lists and labels decisions, but not routine pings", () => {
-  const notable = steps.filter((event) => event.id > 0 && isNotable(event));
-  expect(notable.map(labelDecisions)).toEqual(["r1 down, appoints r2", "in sync: r2"]);
+it("draws and labels decisions, but not routine pings", () => {
+  const rows = drawChronicle(chronicle, inputs, 10_000).steps.filter(({ actor }) => actor === CONTROLLER);
+  expect(rows.map(({ note }) => note)).toEqual(["declares r1 down, appoints r2", "in sync: r2"]);
 });
 
-it("draws the controller's outages, in whatever order the parts of the run are loaded", () => {
-  const outline = (segment: RunSegment) =>
-    buildLifelineIntervals(segment).flatMap(({ address, from, state }) =>
-      address === CONTROLLER ? `${from / 1e6} ${state}` : [],
-    );
-  const late = extendSegment(EMPTY_SEGMENT, { runId: 0, branch: 0, ...chronicleOf(inputs, seconds(5), seconds(1.5)) });
-  const whole = extendSegment(late, { runId: 0, branch: 0, ...chronicleOf(inputs, seconds(1.5)) });
-  expect(outline(late)).toEqual(["1.5 down", "2 up", "2.5 paused", "3 up"]);
-  expect(outline(whole)).toEqual(["0 up", "1 down", "2 up", "2.5 paused", "3 up"]);
-  expect([...layoutLifelines(2, 1, 400, true).keys()].map(nameOf)).toEqual(["controller", "r1", "r2", "c1"]);
+it("draws the controller's outages, wherever the chronicle begins", () => {
+  const outline = ({ from, initialStatus, events }: typeof chronicle) =>
+    [{ at: from, status: initialStatus }, ...events]
+      .flatMap(({ at, status }) => (status === undefined ? [] : { at, state: status.members[0]?.state }))
+      .filter(({ state }, index, all) => state !== all[index - 1]?.state)
+      .map(({ at, state }) => `${at / 1e6} ${state}`);
+  expect(outline(chronicleOf(inputs, seconds(5), seconds(1.5)))).toEqual(["1.5 down", "2 up", "2.5 paused", "3 up"]);
+  expect(outline(chronicle)).toEqual(["0 up", "1 down", "2 up", "2.5 paused", "3 up"]);
+  const { columns } = drawChronicle(chronicle, inputs, 10_000);
+  expect(columns.map(({ name }) => name).slice(0, 4)).toEqual(["c1", "r1", "r2", "controller"]);
 });
 
 it("gives the controller a vector clock in the ShiViz log", () => {

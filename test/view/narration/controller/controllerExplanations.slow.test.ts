@@ -7,11 +7,12 @@ import { explain } from "../../../../src/model/history/explain.ts";
 import type { Reason } from "../../../../src/model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events/events.ts";
 import { formatExplanation } from "../../../../src/view/narration/events/causalExplanation.ts";
-import { describeClaim } from "../../../../src/view/narration/events/claimText.ts";
+import { describeClaim, describeTracedMessage } from "../../../../src/view/narration/events/claimText.ts";
 import { buildFeedRows, describeFeedRow } from "../../../../src/view/narration/events/feedRows.ts";
+import { labelMessage } from "../../../../src/view/narration/messageDiagram/messageLabels.ts";
+import { describeDiagramEvent } from "../../../../src/view/narration/messageDiagram/triggerText.ts";
 import { createTimelineMark } from "../../../../src/view/store/timeline/timeSeries.ts";
 import { MARKER_LABELS } from "../../../../src/view/ui/shell/timeline/markerShapes.ts";
-import { describeDiagramEvent, describeMessageTiming } from "../../../../src/view/ui/views/spacetime/eventText.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { compileInputs } from "../../../support/compileInputs.ts";
 import { chronicleOf, controllerInputs } from "../../../support/controllerChronicles.ts";
@@ -163,7 +164,7 @@ it.each(Array.from({ length: caseCount(40, 7) }, (_, seed) => seed))(
     const facts = chronicle.events.flatMap((event) => event.facts);
     const texts = [
       ...chronicle.events.map((event) => describeDiagramEvent(event, undefined, context)),
-      ...chronicle.messages.map(describeMessageTiming),
+      ...chronicle.messages.flatMap((message) => [describeTracedMessage(message), labelMessage(message)]),
       ...buildFeedRows(facts).map((row) => describeFeedRow(row, context)),
       ...facts.flatMap((fact) => createTimelineMark(fact) ?? []).map(({ kind }) => MARKER_LABELS[kind]),
     ];

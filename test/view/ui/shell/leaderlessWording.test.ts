@@ -11,6 +11,7 @@ import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
 import { formatExplanation } from "../../../../src/view/narration/events/causalExplanation.ts";
 import { describeEvent } from "../../../../src/view/narration/events/eventText.ts";
+import { describeDiagramEvent } from "../../../../src/view/narration/messageDiagram/triggerText.ts";
 import { extractFrameState } from "../../../../src/view/store/applyFrame.ts";
 import { createEmptyRunState } from "../../../../src/view/store/runState.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
@@ -20,7 +21,6 @@ import { describePartitionSide } from "../../../../src/view/ui/shell/partition/p
 import { buildPartitionPresets } from "../../../../src/view/ui/shell/partition/partitionSides.ts";
 import type { MenuEntry } from "../../../../src/view/ui/views/cluster/stage/menuEntry.ts";
 import { buildReplicaMenu } from "../../../../src/view/ui/views/cluster/stage/replicaMenu.ts";
-import { describeDiagramEvent } from "../../../../src/view/ui/views/spacetime/eventText.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { leaderlessTrouble } from "../../../support/leaderlessFrames.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../support/leaderlessRuns.ts";

@@ -39,10 +39,7 @@ export function readUiScale(element: Element): number {
   return Number.parseFloat(getComputedStyle(element).getPropertyValue("--grow")) || 1;
 }
 
-/** Reads the tokens at `element`. Without the style sheet, as in tests, all colours are grey. */
-export function readPalette(element: Element): Palette {
-  const style = getComputedStyle(element);
-  const token = (name: string) => style.getPropertyValue(name).trim();
+function buildPalette(token: (name: string) => string): Palette {
   const colour = (name: string) => token(name) || "grey";
   const termColours = (suffix: string) =>
     Array.from({ length: GREY_HUE }, (_, index) => colour(`--term-${index + 1}${suffix}`));
@@ -68,6 +65,15 @@ export function readPalette(element: Element): Palette {
     font,
     label: `450 ${fontSpec}`,
     strong: `600 ${fontSpec}`,
-    markScale: readUiScale(element),
+    markScale: Number.parseFloat(token("--grow")) || 1,
   };
 }
+
+/** Reads the tokens at `element`. Without the style sheet, as in tests, all colours are grey. */
+export function readPalette(element: Element): Palette {
+  const style = getComputedStyle(element);
+  return buildPalette((name) => style.getPropertyValue(name).trim());
+}
+
+/** The colours and the typeface as references to their tokens, for an SVG drawing in the page. */
+export const CSS_PALETTE: Palette = buildPalette((name) => `var(${name})`);

@@ -12,6 +12,7 @@ import { countVisibleSearches, listScriptedSearches } from "../../../store/lesso
 import { compareResults, judgeReplicaSearch } from "../../../store/search/searchPair.ts";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+import { type BoxSize, useBoxSize } from "../../shared/hooks/useBoxSize.ts";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";
 import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
 import { describeMapStatus } from "./MapSurface.tsx";
@@ -21,7 +22,6 @@ import { askForExample, LessonPairHeader, PairHeader } from "./PairHeader.tsx";
 import { describeRecall, ReplicaSide, type Side } from "./ReplicaSide.tsx";
 import { TargetLegend } from "./TargetMarks.tsx";
 import { isStoredOn, samplePositions, scoreItems } from "./targetPoints.ts";
-import { type BoxSize, useBoxSize } from "./useBoxSize.ts";
 import { useHops } from "./useHops.ts";
 import { type ShownSearch, usePairedSearch } from "./usePairedSearch.ts";
 

@@ -13,8 +13,8 @@ import {
 } from "../../../layout/search/searchTarget.ts";
 import { formatSimilarity } from "../../../narration/search/similarityText.ts";
 import type { MarkedItem } from "../../../store/search/searchPair.ts";
+import { type BoxSize, useBoxSize } from "../../shared/hooks/useBoxSize.ts";
 import { describeItemMark, getItemShape, Mark } from "./TargetMarks.tsx";
-import { type BoxSize, useBoxSize } from "./useBoxSize.ts";
 import type { Playback } from "./useHops.ts";
 
 /** The mean width of a bold letter, in em. */

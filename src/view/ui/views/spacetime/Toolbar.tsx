@@ -1,121 +1,96 @@
-/**
- * The tools of the space-time diagram: spacing of events, zoom, following the playhead, export, direction of time, and
- * position on the page.
- */
-import { Columns2, Download, LocateFixed, Minus, MoveDown, MoveRight, Plus, Square, X } from "lucide-react";
-import { useRef, useState } from "react";
-import { useStore } from "zustand";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+/** The tools of the message diagram: what it shows, its scale, the export, and its place on the page. */
+import { median } from "d3";
+import { Columns2, Minus, Plus, Square, X } from "lucide-react";
+import { type ReactNode, useRef } from "react";
+import { clampBetween } from "../../../layout/geometry.ts";
+import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { moveFocus } from "../../shared/controls/moveFocus.ts";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useRovingTabIndex } from "../../shared/controls/useRovingTabIndex.ts";
-import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
-import type { DiagramView } from "./diagramView.ts";
-import { savePng, saveShivizLog, saveSvg } from "./exportFiles.ts";
-import type { SpacetimeStore } from "./spacetimeStore.ts";
+import { useViewState } from "../../shared/hooks/appContext.ts";
+import { ExportMenu } from "./export/ExportMenu.tsx";
+
+export type DiagramScope = "item" | "everything";
 
 interface ToolbarProps {
-  readonly diagram: SpacetimeStore;
-  readonly view: DiagramView | undefined;
+  readonly content: DiagramContent | undefined;
+  readonly title: string;
+  /** Undefined while no item is followed. */
+  readonly scope: DiagramScope | undefined;
+  readonly onScope: (scope: DiagramScope) => void;
+  readonly pixelsPerMs: number | undefined;
+  readonly onScale: (pixelsPerMs: number | undefined) => void;
   readonly isNarrow: boolean;
 }
 
-const EXPORT_FORMATS = [
-  { kind: "svg", name: "SVG" },
-  { kind: "png", name: "PNG" },
-  { kind: "shiviz", name: "ShiViz log" },
-] as const;
+/** The height in pixels that an arrow of the median latency has at first. */
+const TYPICAL_ARROW_HEIGHT = 44;
+const DEFAULT_LATENCY_MS = 15;
+const MIN_PIXELS_PER_MS = 0.05;
+const MAX_PIXELS_PER_MS = 200;
 
-/** Buttons that save the diagram in different file formats. */
-function ExportButtons({ view }: Pick<ToolbarProps, "view">) {
-  const services = useServices();
-  const [isOpen, setOpen] = useState(false);
-  const make = (kind: (typeof EXPORT_FORMATS)[number]["kind"]) =>
-    void notifyOnError(services, async () => {
-      const picture = view?.picture();
-      if (kind === "shiviz") await saveShivizLog(services);
-      else if (picture === undefined) throw new Error("the diagram has not been drawn yet");
-      else if (kind === "svg") saveSvg(picture, services);
-      else await savePng(picture, services);
-    });
-  return (
-    <>
-      <TooltipButton name="Export" kind="icon" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        <Download size={16} aria-hidden="true" />
-      </TooltipButton>
-      {isOpen
-        ? EXPORT_FORMATS.map(({ kind, name }) => (
-            <Button key={kind} onClick={() => make(kind)}>
-              {name}
-            </Button>
-          ))
-        : null}
-    </>
-  );
+function chooseScale(content: DiagramContent | undefined): number {
+  const latency = median(content?.arrows ?? [], ({ start, end }) => (end.at - start.at) / 1_000 || undefined);
+  return TYPICAL_ARROW_HEIGHT / (latency ?? DEFAULT_LATENCY_MS);
 }
 
-/** The row of tools above the space-time diagram. */
-export function Toolbar({ diagram, view, isNarrow }: ToolbarProps) {
-  const spacing = useStore(diagram, (state) => state.spacing);
-  const isDown = useStore(diagram, (state) => state.shown === "down");
-  const isFollowing = useStore(diagram, (state) => state.isFollowing);
+export function Toolbar({ content, title, scope, onScope, pixelsPerMs, onScale, isNarrow }: ToolbarProps): ReactNode {
   const isBeside = useViewState((state) => state.view === "both");
+  const noun = useViewState(({ config }) => (config?.workload.dataset === "products" ? "product" : "item"));
   const openView = useViewState((state) => state.openView);
   const bar = useRef<HTMLDivElement>(null);
   useRovingTabIndex(bar);
+  const setScale = (scale: number): void => onScale(clampBetween(MIN_PIXELS_PER_MS, scale, MAX_PIXELS_PER_MS));
   return (
     <div
       ref={bar}
-      className="whole-row row gap-0 wrap raised border-below pad-y-1 pad-x-2"
+      className="spacetime-tools row gap-0 wrap raised border-below pad-y-1 pad-x-2"
       role="toolbar"
-      aria-label="Space-time diagram"
+      aria-label="Message diagram"
       tabIndex={-1}
       onKeyDown={moveFocus}
     >
-      <SegmentedControl
-        label="Spacing"
-        value={spacing}
-        choices={[
-          { value: "true", label: "To scale" },
-          { value: "even", label: "Even" },
-        ]}
-        onChoose={(value) => diagram.setState({ spacing: value })}
-      />
-      <TooltipButton name="Zoom out" kind="icon" onClick={() => view?.zoomBy(0.5)}>
-        <Minus size={16} aria-hidden="true" />
-      </TooltipButton>
-      <TooltipButton name="Zoom in" kind="icon" onClick={() => view?.zoomBy(2)}>
-        <Plus size={16} aria-hidden="true" />
-      </TooltipButton>
-      <TooltipButton
-        name="Follow the playhead"
-        kind="icon"
-        aria-pressed={isFollowing}
-        onClick={() => diagram.setState({ isFollowing: !isFollowing })}
+      {scope === undefined ? null : (
+        <SegmentedControl
+          label="Messages of"
+          value={scope}
+          choices={[
+            { value: "item", label: `This ${noun}` },
+            { value: "everything", label: "Everything" },
+          ]}
+          onChoose={onScope}
+        />
+      )}
+      <Button
+        kind="quiet"
+        className="inverts"
+        aria-pressed={pixelsPerMs !== undefined}
+        onClick={() => (pixelsPerMs === undefined ? setScale(chooseScale(content)) : onScale(undefined))}
       >
-        <LocateFixed size={16} aria-hidden="true" />
-      </TooltipButton>
-      <ExportButtons view={view} />
+        To scale
+      </Button>
+      {pixelsPerMs === undefined ? null : (
+        <>
+          <TooltipButton name="Zoom out" kind="icon" onClick={() => setScale(pixelsPerMs / 2)}>
+            <Minus size={16} aria-hidden="true" />
+          </TooltipButton>
+          <TooltipButton name="Zoom in" kind="icon" onClick={() => setScale(pixelsPerMs * 2)}>
+            <Plus size={16} aria-hidden="true" />
+          </TooltipButton>
+        </>
+      )}
       <div className="row gap-0 push-right">
+        <ExportMenu content={content} title={title} />
         {isNarrow ? null : (
-          <>
-            <TooltipButton
-              name={isDown ? "Horizontal time axis" : "Vertical time axis"}
-              kind="icon"
-              onClick={() => diagram.setState({ direction: isDown ? "right" : "down" })}
-            >
-              {isDown ? <MoveRight size={16} aria-hidden="true" /> : <MoveDown size={16} aria-hidden="true" />}
-            </TooltipButton>
-            <TooltipButton
-              name={isBeside ? "Show only the diagram" : "Show beside the cluster"}
-              kind="icon"
-              onClick={() => openView(isBeside ? "spacetime" : "both")}
-            >
-              {isBeside ? <Square size={16} aria-hidden="true" /> : <Columns2 size={16} aria-hidden="true" />}
-            </TooltipButton>
-          </>
+          <TooltipButton
+            name={isBeside ? "Show only the diagram" : "Show beside the cluster"}
+            kind="icon"
+            onClick={() => openView(isBeside ? "spacetime" : "both")}
+          >
+            {isBeside ? <Square size={16} aria-hidden="true" /> : <Columns2 size={16} aria-hidden="true" />}
+          </TooltipButton>
         )}
         <TooltipButton name="Close the diagram" kind="icon" onClick={() => openView("stage")}>
           <X size={16} aria-hidden="true" />

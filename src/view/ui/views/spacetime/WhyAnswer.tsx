@@ -9,7 +9,7 @@ import { describeClaim } from "../../../narration/events/claimText.ts";
 import type { NarrationContext } from "../../../narration/events/eventText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
-import type { ExplanationState } from "./spacetimeStore.ts";
+import type { WhyResult } from "./useExplanation.ts";
 
 interface StepsProps {
   readonly reasons: readonly Reason[];
@@ -83,7 +83,8 @@ function ExplanationText({
 }
 
 interface WhyAnswerProps extends Pick<StepsProps, "context" | "onGo"> {
-  readonly answer: ExplanationState;
+  /** Undefined until the answer has arrived. */
+  readonly answer: WhyResult | undefined;
   readonly onClose: () => void;
   /** Called to extend the search for causes to before the time where it stopped. */
   readonly onFurther: (before: Micros) => void;
@@ -91,18 +92,19 @@ interface WhyAnswerProps extends Pick<StepsProps, "context" | "onGo"> {
 
 /** Shows why an event happened, or a loading message. */
 export function WhyAnswer({ answer, context, onGo, onClose, onFurther }: WhyAnswerProps) {
-  if (answer.kind === "none") return null;
   return (
-    <section className="stack border-below pad-y-1" aria-label="Why" aria-live="polite">
+    <section className="stack pad-y-1" aria-label="Why" aria-live="polite">
       <div className="row wrap justify-between">
         <h3 className="medium">Why?</h3>
         <Button kind="quiet" onClick={onClose}>
           Close
         </Button>
       </div>
-      {answer.kind === "asking" ? <p className="note">Tracing causes…</p> : null}
-      {answer.kind === "unknown" ? <p className="note">No cause was found in this run.</p> : null}
-      {answer.kind === "told" ? (
+      {answer === undefined ? <p className="note">Tracing causes…</p> : null}
+      {answer !== undefined && answer.explanation === undefined ? (
+        <p className="note">No cause was found in this run.</p>
+      ) : null}
+      {answer?.explanation ? (
         <ExplanationText explanation={answer.explanation} context={context} onGo={onGo} onFurther={onFurther} />
       ) : null}
     </section>

@@ -2,11 +2,11 @@
 import { formatClock } from "../../../../../base/formatTime.ts";
 import { micros, ZERO } from "../../../../../base/units.ts";
 import { SHIVIZ_PATTERN, ShivizWriter } from "../../../../layout/events/shivizLog.ts";
+import { describeDiagramEvent } from "../../../../narration/messageDiagram/triggerText.ts";
 import { getEventContext } from "../../../../store/clusterKind.ts";
 import { formatCount, formatPercent } from "../../../../store/format.ts";
 import { download } from "../../../shared/controls/download.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
-import { describeDiagramEvent } from "../eventText.ts";
 
 /** Limit of events in one request to the session. */
 const EVENTS_PER_REQUEST = 10_000;

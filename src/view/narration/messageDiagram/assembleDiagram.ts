@@ -1,0 +1,208 @@
+/** Completes the steps that were selected for a diagram: adds its columns, the initial state, roles and captions. */
+import { formatClock } from "../../../base/formatTime.ts";
+import { type Address, homeReplicaOf, isClient } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import type { EventId } from "../../../model/protocol/events/chronicle.ts";
+import type { RequestId } from "../../../model/protocol/replication/log.ts";
+import type { ClusterStatus } from "../../../model/protocol/steps/clusterStatus.ts";
+import type {
+  ArrowEnd,
+  DiagramArrow,
+  DiagramColumn,
+  DiagramContent,
+  DiagramMark,
+  DiagramOperation,
+  DiagramStep,
+} from "../../layout/messageDiagram/diagramContent.ts";
+import { displayName, withNamesAsOf } from "../../names/shownNames.ts";
+import { formatNames } from "../../store/format.ts";
+import { describeFaults, describeStatusChange, findMember, nameSubject } from "./statusText.ts";
+
+export interface SelectedStep extends Omit<DiagramStep, "caption"> {
+  /** What happened, apart from receiving and sending. */
+  readonly sentences: readonly string[];
+  /** The client's requests that the step sends or ends. */
+  readonly requests?: readonly { readonly id: RequestId; readonly hasEnded: boolean }[];
+}
+
+export interface SelectedMessage extends Omit<DiagramArrow, "start" | "end"> {
+  readonly start: { readonly at: Micros; readonly event: EventId | undefined };
+  readonly end: { readonly at: Micros; readonly event: EventId | undefined };
+  /** The words for the message in a caption, if it has no label. */
+  readonly name?: string;
+}
+
+export interface DiagramSelection {
+  readonly initial: Pick<DiagramStep, "at" | "status" | "marks">;
+  readonly steps: readonly SelectedStep[];
+  readonly messages: readonly SelectedMessage[];
+  readonly now: Micros;
+}
+
+export interface ColumnOptions {
+  readonly cluster: Pick<ClusterConfig, "regions" | "replicaCount">;
+  /** Clients that get a column even if they take no part, so that the columns stay in place during playback. */
+  readonly clients?: readonly Address[];
+}
+
+/** The first client stands on the left, and the controller and the other clients on the right. */
+function listColumns(
+  { initial, steps, messages }: DiagramSelection,
+  { cluster: { regions, replicaCount }, clients = [] }: ColumnOptions,
+): readonly DiagramColumn[] {
+  const statuses = new Set([initial, ...steps].map(({ status }) => status));
+  const addresses = [
+    ...new Set([
+      ...[...statuses].flatMap(({ members }) => members.map(({ address }) => address)),
+      ...steps.flatMap(({ actor }) => actor ?? []),
+      ...messages.flatMap(({ from, to }) => [from, to]),
+      ...clients,
+    ]),
+  ].sort((a, b) => a - b);
+  const firstClient = addresses.filter(isClient).slice(0, 1);
+  return [...new Set([...firstClient, ...addresses])].map((address) => {
+    const home = isClient(address) ? homeReplicaOf(address, replicaCount) : address;
+    const region = regions.find(({ replicas }) => replicas.some((id) => id === home));
+    return { address, name: displayName(address), detail: region?.name };
+  });
+}
+
+const ROLE_NAMES = {
+  leader: "leader",
+  candidate: "candidate",
+  preCandidate: "pre-vote",
+  follower: "follower",
+} as const;
+
+/** A box for the actor's new role or term. */
+function markRole({ actor, status }: SelectedStep, before: ClusterStatus): readonly DiagramMark[] {
+  const [previous, member] = [findMember(before, actor), findMember(status, actor)];
+  if (member === undefined || member.role === "peer" || member.role === "controller") return [];
+  const { address, role, term } = member;
+  if (previous?.role === role && previous.term === term) return [];
+  if (previous?.role === role && role === "follower") return [{ address, text: `term ${term}`, tone: "term" }];
+  return [
+    { address, text: ROLE_NAMES[role], tone: "term", note: role === "preCandidate" ? undefined : `term ${term}` },
+  ];
+}
+
+/** Adds the marks of roles, and a band for each change that no step explains. */
+function addStatusChanges(
+  { initial, steps }: DiagramSelection,
+  addresses: readonly Address[],
+): readonly SelectedStep[] {
+  return steps.flatMap((step, index): readonly SelectedStep[] => {
+    const before = (steps[index - 1] ?? initial).status;
+    if (step.status === before) return [step];
+    // The step itself explains its actor's role, and a fault's band explains the fault.
+    const members = step.status.members.map((member) => {
+      const previous = findMember(before, member.address);
+      return member.address === step.actor && previous ? { ...previous, state: member.state } : member;
+    });
+    const status = { ...step.status, members };
+    const text = step.band?.isRoutine === false ? "" : describeStatusChange(before, status, addresses);
+    const marked = { ...step, marks: [...markRole(step, before), ...step.marks] };
+    const band = { text, isRoutine: false };
+    const change = { id: undefined, at: step.at, actor: undefined, band, marks: [], sentences: [text], status };
+    return text === "" ? [marked] : [change, marked];
+  });
+}
+
+function nameMessage({ label, name }: SelectedMessage): string {
+  return name ?? `“${label}”`;
+}
+
+function nameObjects(addresses: readonly Address[]): string {
+  return formatNames([...new Set(addresses)]);
+}
+
+function writeCaption(
+  { actor, sentences }: SelectedStep,
+  received: readonly SelectedMessage[],
+  sent: readonly SelectedMessage[],
+): string {
+  const subject = actor === undefined ? "" : nameSubject(actor);
+  const sendings = [...new Set(sent.map(nameMessage))].map((name) => {
+    const receivers = sent.filter((message) => nameMessage(message) === name).map(({ to }) => to);
+    return `${name} to ${nameObjects(receivers)}`;
+  });
+  return [
+    ...received.map((message) => `${subject} receives ${nameMessage(message)} from ${nameObjects([message.from])}.`),
+    ...sentences,
+    ...(sent.length === 0 ? [] : [`${subject} sends ${sendings.join(", and ")}.`]),
+  ].join(" ");
+}
+
+/** A caption mentions the messages that are lost between its step and the next. */
+function describeLosses(lost: readonly SelectedMessage[]): readonly string[] {
+  return [...new Set(lost.map(({ from }) => from))].map((sender) => {
+    const receivers = lost.filter(({ from }) => from === sender).map(({ to }) => to);
+    const route = `from ${nameObjects([sender])} to ${nameObjects(receivers)}`;
+    return receivers.length === 1 ? `The message ${route} is lost.` : `The messages ${route} are lost.`;
+  });
+}
+
+function listOperations(steps: readonly SelectedStep[]): readonly DiagramOperation[] {
+  const operations: DiagramOperation[] = [];
+  const openOperations = new Map<RequestId, DiagramOperation>();
+  for (const [index, { actor: client, requests = [] }] of steps.entries())
+    for (const { id, hasEnded } of requests) {
+      if (client === undefined) continue;
+      const open = openOperations.get(id) ?? { client, firstStep: hasEnded ? undefined : index, lastStep: undefined };
+      openOperations.set(id, open);
+      if (!hasEnded) continue;
+      openOperations.delete(id);
+      operations.push({ ...open, lastStep: index });
+    }
+  return [...operations, ...openOperations.values()].sort((a, b) => (a.firstStep ?? -1) - (b.firstStep ?? -1));
+}
+
+function describeInitialState({ at, status, marks }: DiagramSelection["initial"], faults: string): SelectedStep {
+  const leaders = status.members.filter(({ role }) => role === "leader");
+  const values = [...new Set(marks.map(({ text }) => text))].map((text) => {
+    const holders = [...new Set(marks.filter((mark) => mark.text === text).map(({ address }) => address))];
+    return `${formatNames(holders)} ${holders.length === 1 ? "has" : "have"} ${text}.`;
+  });
+  const sentences = [
+    `The diagram begins at ${formatClock(at)}.`,
+    ...leaders.map(({ address, term }) => `${displayName(address)} leads term ${term}.`),
+    ...values,
+    faults,
+  ];
+  const band = faults === "" ? undefined : { text: faults, isRoutine: false };
+  return { id: undefined, at, actor: undefined, band, marks, status, sentences: sentences.filter(Boolean) };
+}
+
+export function assembleDiagram(selection: DiagramSelection, options: ColumnOptions): DiagramContent {
+  const { initial, messages, now } = selection;
+  const columns = listColumns(selection, options);
+  const addresses = columns.map(({ address }) => address);
+  const first = describeInitialState(initial, describeFaults(initial.status, addresses));
+  const steps = [first, ...addStatusChanges(selection, addresses)];
+  const indexById = new Map(steps.flatMap(({ id }, index) => (id === undefined ? [] : [[id, index] as const])));
+  const findEnd = ({ at, event }: SelectedMessage["start"], address: Address): ArrowEnd => {
+    const step = event === undefined ? undefined : indexById.get(event);
+    return { at, step: step !== undefined && steps[step]?.actor === address ? step : undefined };
+  };
+  const lostMessages = messages.filter(({ fate }) => fate === "lost");
+  return {
+    columns,
+    steps: steps.map((step, index): DiagramStep => {
+      const { sentences: _, requests: __, ...fields } = step;
+      const { id, at, actor } = step;
+      const received = messages.filter(({ to, end }) => to === actor && end.event === id);
+      const sent = messages.filter(({ from, start }) => from === actor && start.event === id);
+      const lost = lostMessages.filter(({ end }) => end.at >= at && end.at < (steps[index + 1]?.at ?? now + 1));
+      const caption = withNamesAsOf(at, () => [writeCaption(step, received, sent), ...describeLosses(lost)].join(" "));
+      return { ...fields, caption };
+    }),
+    arrows: messages.map(({ name: _, ...message }) => ({
+      ...message,
+      start: findEnd(message.start, message.from),
+      end: findEnd(message.end, message.to),
+    })),
+    operations: listOperations(steps),
+    now,
+  };
+}

@@ -1,0 +1,181 @@
+/** Turns the steps of the followed item into the rows and arrows of a diagram. */
+import { deepEqual } from "../../../base/equality.ts";
+import type { Micros } from "../../../base/units.ts";
+import type {
+  ClientStep,
+  FollowedItem,
+  HeldCopy,
+  ItemMessage,
+  ItemVersion,
+  ReplicaStep,
+} from "../../../model/protocol/following/followedItem.ts";
+import type { ItemSteps, RecordedItemStep } from "../../../model/protocol/following/itemSteps.ts";
+import type { DiagramMark } from "../../layout/messageDiagram/diagramContent.ts";
+import { displayName } from "../../names/shownNames.ts";
+import { describeEvent, type NarrationContext } from "../events/eventText.ts";
+import { includesVersion, listWrites, narrateRead } from "../following/captionPhrases.ts";
+import { describeCopy } from "../following/copyText.ts";
+import { formatAnswer, formatMessageLabel, formatVersion, nameVersion } from "../following/versionText.ts";
+import type { DiagramSelection, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
+import { OUTCOME_MARKS } from "./outcomeMarks.ts";
+
+type Copy = RecordedItemStep["copies"][number];
+
+const NO_COPY: HeldCopy = { applied: [], logged: [], hints: [], isStopped: false };
+
+const REJECTIONS = {
+  oldTerm: { note: "rejects: old term", sentence: "rejects the entries, because they come from an older term" },
+  logMismatch: { note: "rejects: logs differ", sentence: "rejects the entries, because its log does not match" },
+} as const;
+
+function labelMessage(message: ItemMessage): string {
+  const label = formatMessageLabel(message).replace("✓ ", "");
+  if (message.role === "acknowledged") return "ok";
+  return message.role === "write" && label !== "delete" ? `write ${label}` : label;
+}
+
+function listHeld({ applied, logged }: HeldCopy): readonly ItemVersion[] {
+  return [...applied, ...logged];
+}
+
+/** The boxes for whatever differs between two copies. Without `before`, the boxes show the whole copy. */
+function markCopy({ replicaId: address, applied, logged }: Copy, before?: HeldCopy): readonly DiagramMark[] {
+  const newestLogged = logged.at(-1);
+  const [newest] = applied;
+  const text = newest !== undefined && applied.length === 1 ? formatVersion(newest) : formatAnswer(applied);
+  const hasLogChanged = !deepEqual(before?.logged.at(-1), newestLogged);
+  const showsApplied = !deepEqual(before?.applied, applied) || (hasLogChanged && newestLogged === undefined);
+  const marks: readonly (DiagramMark | false)[] = [
+    showsApplied && { address, text, tone: "plain" },
+    hasLogChanged &&
+      newestLogged !== undefined && { address, text: formatVersion(newestLogged), tone: "logged", note: "in its log" },
+  ];
+  return marks.filter((mark) => mark !== false);
+}
+
+function describeClientStep({ operation }: ClientStep): Pick<SelectedStep, "marks" | "sentences" | "requests"> {
+  const { clientId: address, requestId, outcome } = operation;
+  const client = displayName(address);
+  const requests = [{ id: requestId, hasEnded: outcome !== "pending" }];
+  if (outcome === "pending") return { marks: [], sentences: [], requests };
+  if (operation.kind === "write" || outcome !== "answered") {
+    const subject =
+      operation.kind === "write" ? `${client}'s write of ${nameVersion(operation.version)}` : `${client}'s read`;
+    const { ending, ...mark } = OUTCOME_MARKS[outcome];
+    return { marks: [{ address, ...mark }], sentences: [`${subject} ${ending}.`], requests };
+  }
+  const { versions, missed } = operation;
+  const { headline, reason } = narrateRead(operation);
+  const note = missed && (missed.isOwn ? "missed its own write" : "stale");
+  const mark: DiagramMark = { address, text: formatAnswer(versions), tone: missed ? "warning" : "result", note };
+  return { marks: [mark], sentences: missed ? [headline, reason] : [headline], requests };
+}
+
+function noteReplicaStep({ before, after, received, rejection, isQueued, sent }: ReplicaStep): string | undefined {
+  const newHints = after.hints.slice(before.hints.length);
+  if (newHints.length > 0) return `keeps a hint for ${newHints.map(({ to }) => displayName(to)).join(", ")}`;
+  // A coordinator repairs itself from the answers that it gets.
+  const isRepair = received?.role === "answer" || received?.role === "repair";
+  if (isRepair && !deepEqual(before.applied, after.applied)) return "read repair";
+  if (rejection !== undefined) return REJECTIONS[rejection].note;
+  return isQueued && received !== undefined && sent.length === 0 ? "queued" : undefined;
+}
+
+/** `lostVersions` are the writes that the model has judged lost. A write is marked when its last copy goes. */
+function describeStep(
+  { id, at, step, status, copies }: RecordedItemStep,
+  copiesBefore: readonly Copy[],
+  lostVersions: readonly ItemVersion[],
+  context: NarrationContext,
+): SelectedStep {
+  const actor = step.kind === "fault" ? undefined : step.kind === "client" ? step.operation.clientId : step.replicaId;
+  if (step.kind === "client") return { id, at, actor, status, ...describeClientStep(step) };
+  const heldVersions = copies.flatMap(listHeld);
+  const sentences: string[] = [];
+  const marks = copies
+    .filter(({ replicaId }) => actor === undefined || actor === replicaId)
+    .flatMap((copy): readonly DiagramMark[] => {
+      const before = copiesBefore.find(({ replicaId }) => replicaId === copy.replicaId);
+      const [mark, ...otherMarks] = markCopy(copy, before);
+      if (mark === undefined) return [];
+      const name = displayName(copy.replicaId);
+      const gone = listHeld(before ?? NO_COPY).filter((version) => !includesVersion(heldVersions, version));
+      const lost = gone.find((version) => includesVersion(lostVersions, version));
+      const rolledBack = step.kind === "replica" ? step.rolledBack.at(-1) : undefined;
+      if (rolledBack !== undefined) sentences.push(`${name} rolls back ${nameVersion(rolledBack)}.`);
+      sentences.push(`Now on ${name}: ${describeCopy({ ...copy, isStale: false }).replace(/^has /, "")}.`);
+      if (lost !== undefined) {
+        sentences.push(`The acknowledged write of ${nameVersion(lost)} is lost.`);
+        return [{ ...mark, tone: "lost", note: `${nameVersion(lost)} is lost` }, ...otherMarks];
+      }
+      return [rolledBack ? { ...mark, note: `${nameVersion(rolledBack)} rolled back` } : mark, ...otherMarks];
+    });
+  if (step.kind === "fault") {
+    const text = `${describeEvent(step.event, context)}.`;
+    return { id, at, actor, status, marks, band: { text, isRoutine: false }, sentences: [text, ...sentences] };
+  }
+  const name = displayName(step.replicaId);
+  const note = noteReplicaStep(step);
+  if (step.hasBecomeLeader) sentences.unshift(`${name} becomes the leader.`);
+  if (step.rejection !== undefined) sentences.push(`${name} ${REJECTIONS[step.rejection].sentence}.`);
+  else if (note === "read repair") sentences.push("That is read repair.");
+  else if (note === "queued") sentences.push("The message has to wait in its queue.");
+  else if (note !== undefined) sentences.push(`${name} ${note}.`);
+  else if (step.after.hints.length < step.before.hints.length) sentences.push(`${name} deletes a hint.`);
+  return { id, at, actor, status, marks, note, sentences };
+}
+
+function selectMessages({ steps, messages }: ItemSteps, now: Micros): readonly SelectedMessage[] {
+  const [sentIn, receivedIn] = [new Map<number, number>(), new Map<number, number>()];
+  for (const { id, step } of steps) {
+    if (step.kind === "fault") continue;
+    if (step.received !== undefined) receivedIn.set(step.received.messageId, id);
+    for (const { messageId } of step.sent) sentIn.set(messageId, id);
+  }
+  const acknowledgements = messages.filter(({ message }) => message.role === "acknowledged");
+  return messages.map(({ message, term, sentAt, arrivesAt, hasArrived, lostAt }): SelectedMessage => {
+    const { messageId: id, from, to, role, versions } = message;
+    const isLost = lostAt !== undefined && lostAt <= now;
+    const isAnswered = acknowledgements.some(
+      (reply) => reply.sentAt < arrivesAt && includesVersion(versions, reply.message.versions[0]),
+    );
+    return {
+      ...{ id, from, to, term, label: labelMessage(message) },
+      start: { at: sentAt, event: sentIn.get(id) },
+      end: { at: isLost ? lostAt : arrivesAt, event: receivedIn.get(id) },
+      fate: isLost ? "lost" : hasArrived && arrivesAt <= now ? "arrived" : "inFlight",
+      isMinor: role === "commit" || (role === "stored" && isAnswered),
+    };
+  });
+}
+
+/** Undefined if the item has no steps yet. */
+export function selectItemSteps(
+  itemSteps: ItemSteps,
+  item: FollowedItem | undefined,
+  context: NarrationContext,
+): DiagramSelection | undefined {
+  const { steps, hasLater } = itemSteps;
+  const [first] = steps;
+  if (first === undefined) return undefined;
+  const lostVersions = (item ? listWrites(item) : [])
+    .filter(({ fate }) => fate === "lost")
+    .map(({ version }) => version);
+  const now = hasLater ? (steps.at(-1) ?? first).at : itemSteps.now;
+  const initialCopies = first.copies.map((copy) =>
+    first.step.kind === "replica" && first.step.replicaId === copy.replicaId ? { ...copy, ...first.step.before } : copy,
+  );
+  // The other traffic may change a copy between two steps. The change is then drawn at that replica's next step.
+  const drawnCopies = new Map(initialCopies.map((copy) => [copy.replicaId, copy]));
+  return {
+    initial: { at: first.at, status: first.status, marks: initialCopies.flatMap((copy) => markCopy(copy)) },
+    steps: steps.map((recorded) => {
+      const step = describeStep(recorded, [...drawnCopies.values()], lostVersions, context);
+      for (const copy of recorded.copies)
+        if (step.actor === undefined || step.actor === copy.replicaId) drawnCopies.set(copy.replicaId, copy);
+      return step;
+    }),
+    messages: selectMessages(itemSteps, now),
+    now,
+  };
+}

@@ -1,0 +1,69 @@
+/** The diagram's rows as a list of buttons, which lie behind the figure. A screen reader reads their captions. */
+import { type KeyboardEvent, type ReactNode, useState } from "react";
+import { formatClock } from "../../../../base/formatTime.ts";
+import type { EventId } from "../../../../model/protocol/events/chronicle.ts";
+import type { PlacedRow } from "../../../layout/messageDiagram/diagramGrid.ts";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import { chooseStep } from "./diagramSelection.ts";
+
+interface StepListProps {
+  readonly rows: readonly PlacedRow[];
+  readonly isToScale: boolean;
+  /** The factor by which the figure is enlarged. */
+  readonly scale: number;
+  readonly selectedId: EventId | undefined;
+  /** The events that the open explanation mentions. */
+  readonly causes: ReadonlySet<EventId | undefined>;
+}
+
+/** When drawn to scale, steps may be a pixel apart, so their buttons overlap. */
+const SCALED_ROW_HEIGHT = 24;
+
+function moveBetweenRows(event: KeyboardEvent<HTMLElement>): void {
+  const buttons = [...event.currentTarget.querySelectorAll("button")];
+  const index = buttons.findIndex((button) => button.matches(":focus"));
+  const goals: Readonly<Record<string, number>> = {
+    ArrowUp: Math.max(0, index - 1),
+    ArrowDown: index + 1,
+    Home: 0,
+    End: -1,
+  };
+  const goal = goals[event.key];
+  if (goal === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+  event.preventDefault();
+  event.stopPropagation();
+  buttons.at(goal)?.focus();
+}
+
+export function StepList({ rows, isToScale, scale, selectedId, causes }: StepListProps): ReactNode {
+  const services = useServices();
+  const [focusedKey, setFocusedKey] = useState<string>();
+  const keys = rows.map(({ step: { id, at } }, index) => (id === undefined ? `${at} ${index}` : `${id}`));
+  const tabStop = keys.find((key) => key === focusedKey) ?? keys.at(-1);
+  return (
+    <ol aria-label="Steps" onKeyDown={moveBetweenRows}>
+      {rows.map(({ step, top, y, bottom, band }, index) => {
+        const key = keys[index];
+        const scaled = band?.box ?? { y: y - SCALED_ROW_HEIGHT / 2, height: SCALED_ROW_HEIGHT };
+        const box = isToScale ? scaled : { y: top, height: bottom - top };
+        return (
+          <li key={key}>
+            <button
+              type="button"
+              className="spacetime-row"
+              style={{ top: box.y * scale, height: box.height * scale }}
+              tabIndex={key === tabStop ? 0 : -1}
+              title={`${formatClock(step.at)}: ${step.caption}`}
+              aria-current={step.id !== undefined && step.id === selectedId ? "true" : undefined}
+              data-cause={causes.has(step.id) ? "" : undefined}
+              onFocus={() => setFocusedKey(key)}
+              onClick={() => chooseStep(services, step)}
+            >
+              <span className="sr-only">{`${formatClock(step.at)}: ${step.caption}`}</span>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,84 @@
+/** Keeps the latest events before a time, and asks the session only for those that it lacks. */
+import { type Micros, micros, millis, seconds } from "../../../../base/units.ts";
+import type { Chronicle, ChronicleMessage } from "../../../../model/protocol/events/chronicle.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { ChroniclePart } from "../../../narration/messageDiagram/chronicleSelection.ts";
+
+const MAX_EVENTS_PER_QUERY = 4_000;
+const FIRST_SPAN = millis(100);
+/** The factor by which a span grows when it had too few events, and shrinks when it had too many. */
+const SPAN_FACTOR = 4;
+/** How far back the window reaches at most. After a longer jump, it begins afresh. */
+const MAX_DURATION = seconds(30);
+
+/** Changes whenever the events up to `end` may have changed. */
+function identifyPast({ runId, extent, preview, sharded, isPlaying }: Frame, end: Micros): string {
+  // A command that is given at the end of a paused run changes its last instant, without starting a branch.
+  const lastSequence = end === extent.end && !isPlaying ? extent.lastSequence : undefined;
+  return JSON.stringify([runId, extent.branch, preview, sharded?.selectedShard, lastSequence]);
+}
+
+/** A message that is in flight where two chronicles meet is in both of them. */
+function mergeMessages(chronicles: readonly Chronicle[]): readonly ChronicleMessage[] {
+  const messages = new Map<number, ChronicleMessage>();
+  for (const message of chronicles.flatMap((chronicle) => chronicle.messages))
+    messages.set(message.id, { ...message, sentIn: messages.get(message.id)?.sentIn ?? message.sentIn });
+  return [...messages.values()];
+}
+
+function countEvents(chronicles: readonly Chronicle[], end: Micros): number {
+  return chronicles.reduce((sum, { events }) => sum + events.findLastIndex(({ at }) => at <= end) + 1, 0);
+}
+
+export class ChronicleWindow {
+  readonly #session: ClusterSession;
+  /** Each chronicle begins where the previous one ends. */
+  #cached: { readonly key: string; readonly chronicles: readonly Chronicle[] } = { key: "", chronicles: [] };
+
+  constructor(session: ClusterSession) {
+    this.#session = session;
+  }
+
+  /** Reaches back from `end` until it has `eventCount` events of the frame's run. Some later events may follow. */
+  async load(frame: Frame, end: Micros, eventCount: number): Promise<ChroniclePart> {
+    const key = identifyPast(frame, end);
+    const to = micros(end + 1);
+    const cached = key === this.#cached.key ? this.#cached.chronicles : [];
+    const chronicles = await this.#extendForwards(
+      cached.filter(({ from }) => from < to),
+      to,
+    );
+    let first = chronicles[0] ?? (await this.#queryBefore(to, FIRST_SPAN));
+    if (chronicles.length === 0) chronicles.push(first);
+    const needsMore = (from: Micros, kept: readonly Chronicle[]): boolean =>
+      to - from < MAX_DURATION && countEvents(kept, end) < eventCount;
+    while (first.from > 0 && needsMore(first.from, chronicles)) {
+      const earlier = await this.#queryBefore(first.from, Math.min(MAX_DURATION, SPAN_FACTOR * (to - first.from)));
+      if (earlier.to !== first.from) break;
+      first = earlier;
+      chronicles.unshift(first);
+    }
+    for (let second = chronicles[1]; second && !needsMore(second.from, chronicles.slice(1)); second = chronicles[1]) {
+      first = second;
+      chronicles.shift();
+    }
+    this.#cached = { key, chronicles };
+    return { ...first, events: chronicles.flatMap(({ events }) => events), messages: mergeMessages(chronicles) };
+  }
+
+  /** Returns nothing if the gap up to `to` is too large to fill. */
+  async #extendForwards(chronicles: readonly Chronicle[], to: Micros): Promise<Chronicle[]> {
+    const from = chronicles.at(-1)?.to;
+    if (from === undefined || to - from > MAX_DURATION) return [];
+    if (from >= to) return [...chronicles];
+    const next = await this.#session.query("chronicle", { from, to, limit: MAX_EVENTS_PER_QUERY });
+    return next.isTruncated ? [] : [...chronicles, next];
+  }
+
+  async #queryBefore(to: Micros, span: number): Promise<Chronicle> {
+    const from = micros(Math.max(0, to - Math.ceil(span)));
+    const chronicle = await this.#session.query("chronicle", { from, to, limit: MAX_EVENTS_PER_QUERY });
+    return chronicle.isTruncated && span > 1 ? await this.#queryBefore(to, span / SPAN_FACTOR) : chronicle;
+  }
+}
