@@ -53,7 +53,7 @@ export const STORIES = {
     { at: "3s", do: "heal" },
     read("3.5s", "c1", "r1"),
   ]),
-  refusedVote: compileStory({ mode: "quorum", initialLeader: "r1" }, [
+  refusedVote: compileStory({ mode: "quorum", leader: "r1" }, [
     { at: "1.9s", do: "crash", replica: "r3" },
     write("2s"),
     { at: "2.2s", do: "crash", replica: "r1" },
