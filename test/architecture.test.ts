@@ -197,6 +197,8 @@ const features: Readonly<Record<string, readonly string[]>> = {
     "shell/share",
   ],
   "shell/embed": [
+    "views/parts/stepping",
+    "views/spacetime",
     "teaching/lessons",
     "teaching/puzzle",
     "views/cluster/storyPanel",

@@ -90,7 +90,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     synonyms: ["space-time diagram", "Lamport", "sequence diagram"],
     feature: "spacetime",
     replaces: "nothing",
-    fitsEmbed: false,
+    fitsEmbed: true,
   },
   map: {
     view: "map",
@@ -173,6 +173,10 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
 
 export function getViewName(view: MainViewName): ViewName {
   return VIEW_NAMES.find((name) => VIEWS[name].view === view) ?? "spacetime";
+}
+
+export function isMessageDiagram(view: MainViewName): boolean {
+  return getViewName(view) === "spacetime";
 }
 
 export function isMainViewName(value: unknown): value is MainViewName {

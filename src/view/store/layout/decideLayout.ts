@@ -38,8 +38,9 @@ export function canShowPartitionPanel(state: PageState): boolean {
 
 /** The inspector reads one shard of the real run, and could give away a lesson's answer. */
 export function canShowInspector(state: PageState): boolean {
-  const { preview, loadingScenario } = state;
-  return preview === undefined && loadingScenario === undefined && !isAwaitingGuess(state) && !isShardOverview(state);
+  const { preview, loadingScenario, viewport } = state;
+  const isRealRun = preview === undefined && loadingScenario === undefined;
+  return isRealRun && !viewport.isEmbedded && !isAwaitingGuess(state) && !isShardOverview(state);
 }
 
 export const CLOSED_PANEL: StateChange = { panelMode: "closed", panelCover: undefined, searchFocusRequests: 0 };
@@ -84,10 +85,14 @@ const dropPanelCover: Rule = (_, state) => {
   return state.panelCover === undefined || canShow(state) ? undefined : { panelCover: undefined };
 };
 
-/** An iframe shows only the stage, the diagrams and the map. A history is of no use without its Write panel. */
+/**
+ * An iframe shows only the stage, the diagrams and the map. A history is of no use without its Write panel, and a link's
+ * item stays followed while that panel is hidden.
+ */
 const fitIntoFrame: Rule = (before, state) => {
   const { viewport, view, panel, panelMode, panelCover } = state;
-  const fitsPanel = panelCover === undefined && (panelMode === "closed" || (panel === "write" && view === "history"));
+  const needsWritePanel = panel === "write" && (view === "history" || panelMode === "following");
+  const fitsPanel = panelCover === undefined && (panelMode === "closed" || needsWritePanel);
   if (!viewport.isEmbedded || (fitsPanel && VIEWS[getViewName(view)].fitsEmbed)) return undefined;
   const closed: StateChange = { ...withViews([]), ...CLOSED_PANEL };
   if (before.viewport.isEmbedded && before.layout.sidePanel === "write" && view === "stage") return closed;
@@ -131,8 +136,9 @@ const RULES: readonly Rule[] = [
 function arrange(state: PageState): Layout {
   const { viewport, panel, panelMode, panelCover } = state;
   const isTimelineExpanded = state.isTimelineOpen && !fillsPage(state) && !viewport.isEmbedded;
-  const hasRoom =
-    !fillsPage(state) && !viewHidesSidePanel(state) && !(isTimelineExpanded && viewport.size === "narrow");
+  const hasRoom = viewport.isEmbedded
+    ? state.view === "history"
+    : !fillsPage(state) && !viewHidesSidePanel(state) && !(isTimelineExpanded && viewport.size === "narrow");
   // The other panels belong to one shard.
   const chosen = panelMode === "closed" ? undefined : isShardOverview(state) ? "search" : panel;
   return {

@@ -5,7 +5,7 @@ import { getCurrentScene, selectLessonProgress } from "../lessons/lessonProgress
 import { selectActiveWhatIf } from "../lessons/whatIfState.ts";
 import { listOpenViews } from "../openViews.ts";
 import type { PageState } from "../uiState.ts";
-import { getViewName, isPageView, type MainViewName } from "../views.ts";
+import { isMessageDiagram, isPageView, type MainViewName } from "../views.ts";
 import { isStacked, type Layer } from "./layoutState.ts";
 
 /**
@@ -53,8 +53,9 @@ export function raiseLayer({ layers }: PageState, layer: Layer): readonly Layer[
   return [...new Set([layer, ...layers])];
 }
 
-export function viewHidesSidePanel({ view, viewport }: PageState): boolean {
-  return isStacked(viewport) && getViewName(view) === "spacetime";
+/** In one column, the message diagram needs the side panel's place. It shares that only with the inspector. */
+export function viewHidesSidePanel({ view, viewport, panelCover }: PageState): boolean {
+  return isStacked(viewport) && isMessageDiagram(view) && panelCover?.kind !== "inspector";
 }
 
 /** The open layers of `state`, the topmost first. */

@@ -10,11 +10,15 @@ import type { PageState, StateChange, Transitions } from "../uiState.ts";
 import { CLOSED_PANEL, canShowInspector, canShowPartitionPanel } from "./decideLayout.ts";
 import type { OpenDialog } from "./dialogs.ts";
 import { raiseLayer, viewHidesSidePanel } from "./layers.ts";
-import { isStacked, type Layer, type PanelCover, type PanelName, type Viewport } from "./layoutState.ts";
+import { isStacked, type PanelCover, type PanelName, type Viewport } from "./layoutState.ts";
 
 /** Puts the side panel in front of the timeline, and closes a view that would hide it. */
-function bringSideToFront(state: PageState, layer: Layer): StateChange {
-  return { ...(viewHidesSidePanel(state) && withRunUncovered(state)), layers: raiseLayer(state, layer) };
+function bringSideToFront(state: PageState, panelCover?: PanelCover): StateChange {
+  return {
+    ...(viewHidesSidePanel({ ...state, panelCover }) && withRunUncovered(state)),
+    panelCover,
+    layers: raiseLayer(state, panelCover === undefined ? "panel" : "panelCover"),
+  };
 }
 
 /** Chooses a panel without opening the side panel. A followed item stays followed. */
@@ -27,7 +31,7 @@ export function openPanel(state: PageState, panel: PanelName): StateChange {
     ...choosePanel(state, panel),
     ...(state.panelMode === "closed" && { panelMode: "open" }),
   };
-  return state.layout.sidePanel === panel ? change : { ...bringSideToFront(state, "panel"), ...change };
+  return state.layout.sidePanel === panel ? change : { ...bringSideToFront(state), ...change };
 }
 
 function expandTimeline(state: PageState): StateChange {
@@ -55,16 +59,13 @@ export const layoutActions = {
   linkSettingsFocused: (): StateChange => ({ shouldFocusLink: false }),
   settingFocused: (): StateChange => ({ settingToFocus: undefined }),
   openInspector: (state, target: InspectionTarget): StateChange => ({
-    ...(canShowInspector(state) && {
-      ...bringSideToFront(state, "panelCover"),
-      panelCover: { kind: "inspector", target },
-    }),
+    ...(canShowInspector(state) && bringSideToFront(state, { kind: "inspector", target })),
     selection: undefined,
   }),
   /** Uses a dialog where the side panel has no place. */
   openPartitionForm: (state): StateChange =>
     canShowPartitionPanel(state)
-      ? { ...bringSideToFront(state, "panelCover"), panelCover: { kind: "partitionForm" } }
+      ? bringSideToFront(state, { kind: "partitionForm" })
       : openDialog(state, { kind: "partition" }),
   /** Closes the inspector or the partition form. With `kind`, it leaves the other one open. */
   uncoverPanel: (state, kind?: PanelCover["kind"]): StateChange =>

@@ -6,7 +6,7 @@ import type { HypotheticalChange, Selection } from "./selectionState.ts";
 
 export type RestoredSelection = Partial<
   FollowingState &
-    Pick<PageState, "selection" | "spacetimeSelection" | "why" | "compareChoices" | "mapReplica" | "mapPair">
+    Pick<PageState, "panel" | "selection" | "spacetimeSelection" | "why" | "compareChoices" | "mapReplica" | "mapPair">
 >;
 
 export const selectionActions = {

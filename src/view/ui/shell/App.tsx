@@ -22,7 +22,8 @@ import { selectMessageDiagramSpan } from "../../store/lessons/lessonProgress.ts"
 import { hasLessonText, hidesVerdict, showsSlides } from "../../store/lessons/lessonText.ts";
 import { isPreviewPending } from "../../store/lessons/whatIfState.ts";
 import { isShardOverview, isShardView, selectNamingKey } from "../../store/shards/shardSelection.ts";
-import { isStandaloneView } from "../../store/views.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { isMessageDiagram, isStandaloneView } from "../../store/views.ts";
 import { useKeyboardShortcuts } from "../shared/actions/keyboard.ts";
 import { usePaletteShortcut } from "../shared/actions/paletteShortcut.ts";
 import { listenForBackButton } from "../shared/browser/backButton.ts";
@@ -114,12 +115,30 @@ const DrillText = lazyComponent("The story", () => import("../views/cluster/stor
   isQuiet: true,
 });
 
+const StepBar = lazyComponent("The step buttons", () => import("../views/parts/stepping/StepBar.tsx"));
+
+/** True if the stage and the message diagram would be too small side by side. */
+function useIsNarrow(): boolean {
+  const isLarge = useMediaQuery(LARGE_VIEWPORT);
+  return useViewState((state) => {
+    const hasPanel = state.layout.sidePanel !== undefined;
+    const isCrowded = state.isPresenting
+      ? hasPanel || hasLessonText(state)
+      : hasPanel && state.viewport.size !== "wide";
+    return isCrowded || !isLarge;
+  });
+}
+
+/** The message diagram needs step buttons, unless a panel has them or a lesson sets the pace. */
+function needsStepBar(state: ViewState): boolean {
+  const { sidePanel } = state.layout;
+  return isMessageDiagram(state.view) && sidePanel !== "write" && sidePanel !== "inspector" && !hasLessonText(state);
+}
+
 /** Renders the selected view. Every view except the stage is loaded lazily. */
 function MainView() {
   const view = useViewState((state) => state.view);
-  const isPresented = useViewState((state) => state.isPresenting && hasLessonText(state));
-  // The enlarged stage of a presented lesson leaves no room for a diagram beside it.
-  const isNarrow = !useMediaQuery(LARGE_VIEWPORT) || isPresented;
+  const isNarrow = useIsNarrow();
   const isOfShards = useViewState(isShardOverview);
   // The selections already belong to the new shard, so its view waits for its first frame.
   const awaitsShard = useViewState(({ sharded, shard }) => sharded !== undefined && sharded.selectedShard !== shard);
@@ -172,14 +191,17 @@ function StageTags() {
 /** Chooses which grid layout in `aroundStage.css` places the text around the main view. */
 function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
+  const isNarrow = useIsNarrow();
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   return useViewState((state) => {
     const { view } = state;
     if (hasDiagramStory(state) || fillsPage(state)) return "none";
     if (showsSlides(state)) return "class";
     if (hasLessonText(state)) return "lesson";
-    if (isStandaloneView(view) || (view !== "stage" && !isLarge)) return "none";
-    return view !== "stage" || (isShardOverview(state) && isCramped) ? "small" : "large";
+    if (isStandaloneView(view)) return "none";
+    // A diagram that takes the stage's place beside a panel gets its full height, too.
+    const isWide = isLarge && !(isNarrow && state.layout.sidePanel !== undefined);
+    return (view !== "stage" && isWide) || (isShardOverview(state) && isCramped) ? "small" : "large";
   });
 }
 
@@ -206,6 +228,8 @@ function KeyboardShortcuts() {
 function Page({ services }: { readonly services: AppServices }) {
   const view = useViewState((state) => state.view);
   const textLayout = useTextLayout();
+  const isNarrow = useIsNarrow();
+  const hasStepBar = useViewState(needsStepBar);
   const hasCard = useViewState(({ scenario, isScenarioCardHidden }) => scenario !== undefined && !isScenarioCardHidden);
   const isPage = useViewState(fillsPage);
   const hasTimeline = useViewState(({ layout }) => layout.isTimelineExpanded);
@@ -244,7 +268,7 @@ function Page({ services }: { readonly services: AppServices }) {
       <Toolbar />
       <div className="app-middle">
         {isDrillRun && !isPresented ? <DrillRunCard /> : null}
-        <main className="app-stage" data-picture={view}>
+        <main className="app-stage" data-picture={view === "both" && isNarrow ? "spacetime" : view}>
           {/* In a small viewport a lesson hides the toolbar, which holds the page's heading. */}
           {textLayout === "lesson" && !isLarge ? <h1 className="sr-only">Replicascope</h1> : null}
           {/* Standalone views fill the stage, without narration or counters. */}
@@ -259,6 +283,7 @@ function Page({ services }: { readonly services: AppServices }) {
           <ErrorBoundary name="This view">
             <MainView key={namingKey} />
           </ErrorBoundary>
+          {hasStepBar ? <StepBar /> : null}
           {isBehind ? <ComputingNote /> : null}
           <FailureBanner />
           <StageCards />

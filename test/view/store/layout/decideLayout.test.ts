@@ -128,7 +128,7 @@ it("shows the side panel only where it has room, and hides nothing that has room
         const isNarrow = viewport.size === "narrow";
         const isPlaceTaken =
           view === "compare" ||
-          ((isNarrow || viewport.size === "stacked") && view === "both") ||
+          ((isNarrow || viewport.size === "stacked") && view === "both" && panelCover?.kind !== "inspector") ||
           (isNarrow && layout.isTimelineExpanded);
         const hasPanel = layout.sidePanel !== undefined;
         expect(hasPanel).toBe((panelMode !== "closed" || panelCover !== undefined) && !isPlaceTaken);
@@ -214,6 +214,54 @@ it("keeps a restored link's panel in front of the remembered timeline", () => {
   });
   expect(store.getState().layout).toEqual({ sidePanel: "write", isTimelineExpanded: false, isFollowing: true });
 });
+
+it("keeps an item followed behind the message diagram, from which one action returns to the Write panel", () => {
+  fc.assert(
+    fc.property(anyHistory, fc.constantFrom(...Object.values(VIEWPORTS)), (history, viewport) => {
+      const store = createStore(...history);
+      const state = store.getState();
+      state.closePageViews();
+      state.openWritePanel();
+      state.openView("both");
+      state.viewportChanged(viewport);
+      expect(store.getState()).toMatchObject({ view: "both", layout: { isFollowing: true } });
+      state.openWritePanel();
+      expect(store.getState().layout).toMatchObject({ sidePanel: "write", isFollowing: true });
+    }),
+    { seed: 1, numRuns: 200 },
+  );
+});
+
+it("inspects below the message diagram on a phone, and then returns to the diagram", () => {
+  const store = createStore();
+  const state = store.getState();
+  state.viewportChanged(VIEWPORTS.phone);
+  state.openWritePanel();
+  state.openView("both");
+  state.openInspector({ kind: "replica", replicaId: r2 });
+  expect(store.getState()).toMatchObject({ view: "both", layout: { sidePanel: "inspector" } });
+  pressEscape(store);
+  expect(store.getState()).toMatchObject({ view: "both", layout: { sidePanel: undefined, isFollowing: true } });
+});
+
+it.each(["both", "stage", "map"] as const)(
+  "follows a link's item in an iframe that shows %s, without a panel",
+  (view) => {
+    const store = createStore();
+    const state = store.getState();
+    state.viewportChanged({ ...VIEWPORTS.desktop, isEmbedded: true });
+    state.restoreSelection({ chosenItem: "p-001", panel: "write" }, true);
+    state.replaceViews([view]);
+    state.openInspector({ kind: "replica", replicaId: r2 });
+    expect(store.getState()).toMatchObject({
+      view,
+      notice: undefined,
+      layout: { sidePanel: undefined, isFollowing: true },
+    });
+    state.openPanel("search");
+    expect(store.getState().notice?.text).toMatch(/does not fit in this frame/);
+  },
+);
 
 it("never presents the drill's table", () => {
   const store = createStore();

@@ -6,24 +6,29 @@
 import { ExternalLink, Pause, Play } from "lucide-react";
 import { useEffect, useState } from "react";
 import { isDiagramName } from "../../../../model/protocol/lessons/diagrams.ts";
+import { selectItemStory } from "../../../narration/following/itemStory.ts";
 import { isComputingRun } from "../../../narration/selectStory.ts";
+import { selectStepStory } from "../../../narration/steps/stepStory.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
+import { isMessageDiagram } from "../../../store/views.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
 import { useTheme } from "../../shared/browser/theme.ts";
 import { useFocusRecovery } from "../../shared/browser/useFocusRecovery.ts";
 import { useViewport } from "../../shared/browser/useViewport.ts";
 import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
-import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
+import { useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import LessonPlayer from "../../teaching/lessons/LessonPlayer.tsx";
 import PuzzlePanel from "../../teaching/puzzle/PuzzlePanel.tsx";
 import { Stage } from "../../views/cluster/stage/Stage.tsx";
-import { Headline } from "../../views/cluster/storyPanel/Headline.tsx";
+import { Headline, StoryHeadline } from "../../views/cluster/storyPanel/Headline.tsx";
 import { Diagram } from "../../views/Diagram.tsx";
 import EmbeddingMap from "../../views/map/EmbeddingMap.tsx";
+import StepBar from "../../views/parts/stepping/StepBar.tsx";
 import Dialogs from "../dialogs/Dialogs.tsx";
 import { FailureBanner } from "../notices/FailureBanner.tsx";
 import { LiveRegion } from "../notices/LiveRegion.tsx";
@@ -39,6 +44,8 @@ import { BackToShards, ShardHeadline } from "../../views/cluster/shards/ShardNar
 import ShardMap from "../../views/map/shardMap/ShardMap.tsx";
 import { installEmbeddedInput } from "./embeddedInput.ts";
 
+const Spacetime = lazyComponent("The message diagram", () => import("../../views/spacetime/Spacetime.tsx"));
+
 /** The button for play and pause. It does not appear during a lesson, which has its own buttons. */
 function PlayButton() {
   const services = useServices();
@@ -51,9 +58,11 @@ function PlayButton() {
   );
 }
 
-/** The lesson, or else the story of the run. */
+/** The lesson, the current step, or else the story of the run. */
 function Narration({ isTaught, isSharded }: { readonly isTaught: boolean; readonly isSharded: boolean }) {
+  const stepStory = useEqualViewState((state) => selectStepStory(state) ?? selectItemStory(state));
   if (isTaught) return <LessonPlayer />;
+  if (stepStory !== undefined) return <StoryHeadline story={stepStory} />;
   return isSharded ? <ShardHeadline /> : <Headline />;
 }
 
@@ -62,7 +71,8 @@ function MainView() {
   const isOfShards = useViewState(isShardOverview);
   if (isDiagramName(view)) return <Diagram name={view} />;
   if (view === "map") return isOfShards ? <ShardMap /> : <EmbeddingMap />;
-  return isOfShards ? <ShardGrid /> : <Stage />;
+  if (isOfShards) return <ShardGrid />;
+  return view === "stage" ? <Stage /> : <Spacetime isNarrow />;
 }
 
 export default function EmbeddedApp() {
@@ -73,13 +83,17 @@ export default function EmbeddedApp() {
   const isPuzzle = useViewState(isPuzzleOpen);
   // A history is of no use without reads and writes, so its Write panel takes the place of the story.
   const isWriting = useViewState(({ layout }) => layout.sidePanel === "write");
-  const isMap = useViewState(({ view }) => view === "map");
+  const view = useViewState((state) => state.view);
+  const isMap = view === "map";
+  const isFollowing = useViewState(({ layout }) => layout.isFollowing);
+  const isFree = !isTaught && !isPuzzle && !isWriting;
+  const hasSteps = isFree && (isFollowing || isMessageDiagram(view));
   const isSharded = useViewState(({ sharded }) => sharded !== undefined);
   const isOfShards = useViewState(isShardOverview);
   useRootAttribute("computing", useViewState(isComputingRun) ? "" : undefined);
   const [fullPageUrl] = useState(() => toFullPageUrl(location.href));
   useTheme();
-  useFocusRecovery([isMap, isOfShards, isWriting].join());
+  useFocusRecovery([view, isOfShards, isWriting].join());
   useViewport();
   useEffect(() => installEmbeddedInput(services), [services]);
   return (
@@ -102,8 +116,9 @@ export default function EmbeddedApp() {
         <div className="stage-notes">
           <NoticeCard />
         </div>
+        {hasSteps ? <StepBar /> : null}
         <section className="gap-3 pad-y-1 pad-x-4 row wrap flex-none" aria-label="This run">
-          {isTaught || isPuzzle || isWriting ? null : <PlayButton />}
+          {isFree && !hasSteps ? <PlayButton /> : null}
           {isTaught ? null : <HealButton />}
           {isTaught && isSharded && !isOfShards ? <BackToShards /> : null}
           <RandomFaultsBadge />

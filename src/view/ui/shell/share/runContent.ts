@@ -21,6 +21,7 @@ import { PANEL_NAMES } from "../../../store/layout/layoutState.ts";
 import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { FIRST_BRANCH } from "../../../store/timeline/branch.ts";
 import { isMainViewName } from "../../../store/views.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { restoreSavedLesson } from "../../teaching/lessons/savedProgress.ts";
 import { deserializePuzzle } from "../../teaching/puzzle/puzzleLoading.ts";
@@ -176,13 +177,16 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
 /** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */
 async function restoreView(
   services: AppServices,
-  { view: picture, scene, selected = {} }: RunContent,
+  { view: picture, scene, puzzle, selected = {} }: RunContent,
   isNew: boolean,
 ): Promise<void> {
   const { store } = services;
-  const view = isMainViewName(picture) && picture !== "drill" ? picture : "stage";
+  const savedView = isMainViewName(picture) && picture !== "drill" ? picture : "stage";
   // A lesson decides which search its scene shows.
   const isInLesson = scene !== undefined && scene.step !== "free";
+  // An iframe has no Write panel, so the message diagram shows what happened to a followed item.
+  const needsDiagram = isEmbedded() && selected.followed !== undefined && !isInLesson && puzzle === undefined;
+  const view = savedView === "stage" && needsDiagram ? "both" : savedView;
   await restoreSelection(services, view, isInLesson ? { ...selected, search: undefined } : selected);
   const state = store.getState();
   // The tab's run may be restored behind the drill's table.

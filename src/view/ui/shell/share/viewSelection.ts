@@ -7,7 +7,7 @@ import type { ReplicaPair } from "../../../../model/protocol/search/searchCompar
 import type { CompareChoices } from "../../../store/openViews.ts";
 import type { RestoredSelection } from "../../../store/selection/selectionActions.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import type { MainViewName } from "../../../store/views.ts";
+import { isStandaloneView, type MainViewName } from "../../../store/views.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { captureSearch, restoreSearch } from "./savedSearch.ts";
@@ -90,14 +90,14 @@ export async function restoreSelection(
   );
   const mapPair: ReplicaPair | undefined = first && second && first !== second ? [first, second] : undefined;
   const state = store.getState();
-  // An item is followed only while the side panel is open, and an iframe has no side panel.
-  const isFollowing = followed !== undefined && !isEmbedded();
+  const isFollowing = followed !== undefined && !(isEmbedded() && isStandaloneView(view));
   const selection: RestoredSelection = {
     spacetimeSelection: spacetime && { ...spacetime, at: micros(spacetime.at) },
     why: why && { ...why, at: micros(why.at) },
     compareChoices: restoreChoices(saved, state),
     ...(view === "history" && { chosenItem: saved.item }),
     ...(isFollowing && { chosenItem: followed, chosenClient: state.clients[client - 1]?.clientId }),
+    ...(isFollowing && isEmbedded() && { panel: "write" }),
     ...(view === "map"
       ? { mapReplica: replicaId, mapPair }
       : { selection: replicaId && { kind: "replica", replicaId } }),

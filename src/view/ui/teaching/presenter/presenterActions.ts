@@ -14,6 +14,7 @@ import {
 } from "../../../store/lessons/lectureState.ts";
 import { getUpcomingShopKey } from "../../../store/lessons/staleMarks.ts";
 import type { WhatIfKeyAction } from "../../../store/lessons/whatIfState.ts";
+import { isMessageDiagram } from "../../../store/views.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
@@ -40,7 +41,7 @@ function waitForFreshFrame({ frames }: AppServices): Promise<void> {
   });
 }
 
-/** While the Write panel is open, a remote moves by the product's steps, which are not key events. */
+/** With the Write panel or the message diagram, a remote moves by their steps instead of key events. */
 function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): void {
   const { session, store, frames } = services;
   const queue = seekQueues.get(session) ?? new SerialQueue();
@@ -49,8 +50,9 @@ function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): 
   void queue.enqueue(async () => {
     if (seekQueues.get(session) !== queue || !store.getState().isPresenting) return;
     const before = placeNow();
-    if (store.getState().layout.sidePanel === "write")
-      return takeStep(services, id === "turnAfter" ? "next" : "back", "item");
+    const { layout, view } = store.getState();
+    if (layout.sidePanel === "write" || isMessageDiagram(view))
+      return takeStep(services, id === "turnAfter" ? "next" : "back", layout.isFollowing ? "item" : "cluster");
     await performAction(actionById(id), services);
     await waitForFreshFrame(services);
     // A search that finds no event is slow, so drop the queued presses, which would each repeat it.

@@ -78,7 +78,7 @@ function isRemoteKey({ target, defaultPrevented }: KeyboardEvent, key: string, w
   if (key.startsWith("Page")) return true;
   if (defaultPrevented || isKeyHandledByTarget(target, key, wasFocusedByPointer)) return false;
   const isNavigating =
-    !wasFocusedByPointer && target instanceof Element && target.closest(".app-side, .app-time") !== null;
+    !wasFocusedByPointer && target instanceof Element && target.closest(".app-side, .app-time, .spacetime") !== null;
   return key === "b" || (key.startsWith("Arrow") && !isNavigating);
 }
 

@@ -18,7 +18,6 @@ import { RequestControls } from "./RequestControls.tsx";
 import { RunSwitches } from "./RunSwitches.tsx";
 import { useChosenItem } from "./useChosenItem.ts";
 import { useItems } from "./useItems.ts";
-import "../../../views/parts/stepping/steppingPanel.css";
 import "./writePanel.css";
 
 const ITEM_KINDS = {

@@ -12,7 +12,6 @@ import { StepControls } from "../../../views/parts/stepping/StepControls.tsx";
 import { Facts } from "./Facts.tsx";
 import { MessageActions, ReplicaActions } from "./InspectorActions.tsx";
 import { MessageList } from "./MessageList.tsx";
-import "../../../views/parts/stepping/steppingPanel.css";
 import "./inspector.css";
 
 function MessageDetails({ text: { fields, rule, recordTable } }: { readonly text: MessageText }): ReactNode {

@@ -7,10 +7,12 @@ import { type StepSubject, takeStep } from "../../../../controllers/steps/steps.
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
+import { isMessageDiagram } from "../../../../store/views.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useEqualViewState, useServices, useViewState } from "../../../shared/hooks/appContext.ts";
+import "./steppingPanel.css";
 
 function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
   const services = useServices();
@@ -36,6 +38,16 @@ function offersAllSteps(state: ViewState): boolean {
   const hasFault =
     state.disconnectedLinks.length > 0 || state.replicas.some(({ alive, role }) => !alive || role === "candidate");
   return hasFault && selectSupports(state, "timeOut") && selectItemSuggestion(state) === undefined;
+}
+
+function DiagramToggle(): ReactNode {
+  const isOpen = useViewState(({ view }) => isMessageDiagram(view));
+  const { perform } = useAction("view-spacetime");
+  return (
+    <Button aria-pressed={isOpen} onClick={perform}>
+      Diagram
+    </Button>
+  );
 }
 
 export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }): ReactNode {
@@ -65,14 +77,15 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
           </LinkButton>
         </p>
       ) : null}
-      <div className="row">
+      <div className="step-buttons row wrap gap-1">
         <Button aria-disabled={!canGoBack} onClick={() => canGoBack && void takeStep(services, "back", subject)}>
           Back
         </Button>
-        <Button ref={next} className="grow" kind="main" onClick={() => void takeStep(services, "next", subject)}>
+        <Button ref={next} kind="main" onClick={() => void takeStep(services, "next", subject)}>
           Next step
         </Button>
         <Button onClick={playPause.perform}>{isPlaying ? "Pause" : "Play"}</Button>
+        {hasItem ? <DiagramToggle /> : null}
       </div>
     </div>
   );
