@@ -101,7 +101,7 @@ const CONFLICT = {
 /** Each view comes with a text that it shows once it has loaded. */
 const CASES: readonly (readonly [name: string, scenario: object, views: Readonly<Record<string, string>>])[] = [
   ["the logs", RAFT, { Logs: "log index" }],
-  ["a history and its messages", RAFT, { "History of a product": "writes €", "Message diagram": "To scale" }],
+  ["a history and its messages", RAFT, { "History of a product": "writes €", "Message diagram": "heartbeats" }],
   [
     "the load, the backups and the map",
     RAFT,
@@ -125,6 +125,15 @@ for (const [index, [name, scenario, views]] of CASES.entries()) {
     }
   });
 }
+
+test("the message diagram is saved as it looks, beside the stage and alone", async ({ sharedPage: page }) => {
+  await openRun(page, RAFT);
+  await chooseView(page, "Message diagram");
+  await expectFaithfulImage(page, "heartbeats");
+  await page.getByRole("button", { name: "Show only the diagram" }).click();
+  await expect(page.getByRole("button", { name: "Show beside the cluster" })).toBeVisible();
+  await expectFaithfulImage(page, "heartbeats");
+});
 
 test("a lesson's message diagram is saved as it looks", { tag: "@long" }, async ({ page }) => {
   const json = {

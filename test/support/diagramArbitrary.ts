@@ -12,7 +12,22 @@ import type {
 const HOSTILE_PIECES = [
   ...[";", "#", "#59;", "&amp;", "%%", '%%{init: {"theme": "dark"}}%%', "\n", "\r\n", "\t", "\u2028", "\u0000", "\\n"],
   ...["<br>", "<br/>", "<b>bold</b>", "<script>alert(1)</script>", '<img src="x">', "]]>", '"', "'", "`", "**a**"],
-  ...["end", "$$x^2$$", "wrap:", ":nowrap:", "fa:fa-user", "style a:#f00;", "[a](b)", "---", "->>", "+", "-", "- a"],
+  ...[
+    "end",
+    "$$x^2$$",
+    "wrap:",
+    "nowrap: a",
+    "a: b",
+    ":nowrap:",
+    "fa:fa-user",
+    "style a:#f00;",
+    "[a](b)",
+    "---",
+    "->>",
+    "+",
+    "-",
+    "- a",
+  ],
   ...["@{", " as ", "participant x", "ﬂ°°59¶ß", "€149", "5–7", "日本", "🧥", " ", "_a_", "a,b"],
 ];
 

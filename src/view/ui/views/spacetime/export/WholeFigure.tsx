@@ -22,7 +22,7 @@ function describeSymbols({ rows, lifelines, bars, walls, arrows }: DiagramLayout
     fates.has("lost") && "Cross: lost message.",
     fates.has("inFlight") && "Dashed arrow: still in flight.",
   ];
-  return sentences.filter(Boolean).join(" ");
+  return sentences.filter(Boolean).join(" ").replaceAll(": ", ":\u00a0");
 }
 
 export function WholeFigure({ diagram }: { readonly diagram: ExportedDiagram }): ReactNode {

@@ -12,12 +12,14 @@ import type {
 import { sanitiseXmlText } from "../../../drawing/figures/xmlText.ts";
 
 /** All ASCII punctuation that could be syntax or markup, and the pilcrow and degree sign of Mermaid's placeholders. */
-const SPECIAL_CHARACTERS = /["#$%&*:;<>@[\\\]^_`{|}~¶°]/g;
+const SPECIAL_CHARACTERS = /["#$%&*;<>@[\\\]^_`{|}~¶°]|:(?! )/g;
 
 /** One line of plain text. Mermaid reads `#59;` as the character with that code, and needs a text in every statement. */
 function escapeText(text: string): string {
   const line = sanitiseXmlText(text).replace(/\s+/g, " ").trim();
-  return line.replace(SPECIAL_CHARACTERS, (character) => `#${character.charCodeAt(0)};`) || "#32;";
+  const escaped = line.replace(SPECIAL_CHARACTERS, (character) => `#${character.charCodeAt(0)};`);
+  // At the start of a text, "wrap:" and "nowrap:" are options.
+  return escaped.replaceAll("wrap:", "wrap#58;") || "#32;";
 }
 
 function withRemarks(text: string, ...remarks: readonly (string | undefined)[]): string {
@@ -41,7 +43,7 @@ function formatNotes({ actor, band, marks, note }: DiagramStep, { columns }: Dia
   return [
     ...(band === undefined ? [] : [`Note over ${everyone}: ${escapeText(band.text)}`]),
     ...marks.map(formatMark),
-    ...(note === undefined ? [] : [`Note over ${actor === undefined ? everyone : nameOf(actor)}: ${escapeText(note)}`]),
+    ...(note ? [`Note over ${actor === undefined ? everyone : nameOf(actor)}: ${escapeText(note)}`] : []),
   ];
 }
 
