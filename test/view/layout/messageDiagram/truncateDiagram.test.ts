@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import type { DiagramArrow } from "../../../../src/view/layout/messageDiagram/diagramContent.ts";
 import { truncateDiagram } from "../../../../src/view/layout/messageDiagram/truncateDiagram.ts";
 import { diagramContent } from "../../../support/diagramArbitrary.ts";
 
@@ -8,16 +9,18 @@ const cutContent = diagramContent.chain((content) =>
 );
 
 describe("a truncated diagram", () => {
-  it("keeps the columns, and has exactly the steps and messages so far", () => {
+  it("keeps the columns, and has exactly the steps and messages so far, with the losses before the next step", () => {
     const property = fc.property(cutContent, ([content, stepCount]) => {
       const { columns, steps, arrows, now } = truncateDiagram(content, stepCount);
       expect(columns).toEqual(content.columns);
       expect(steps).toEqual(content.steps.slice(0, stepCount));
       expect(now).toBe(steps.at(-1)?.at);
+      const nextAt = content.steps[stepCount]?.at ?? now;
+      const hasEnded = ({ fate, end }: DiagramArrow) => end.at <= now || (fate === "lost" && end.at < nextAt);
       expect(arrows).toEqual(
         content.arrows
           .filter(({ start }) => start.at <= now)
-          .map((arrow) => (arrow.end.at <= now ? arrow : { ...arrow, fate: "inFlight", end: { at: arrow.end.at } })),
+          .map((arrow) => (hasEnded(arrow) ? arrow : { ...arrow, fate: "inFlight", end: { at: arrow.end.at } })),
       );
     });
     fc.assert(property, { seed: 1 });
