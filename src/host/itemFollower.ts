@@ -1,16 +1,17 @@
 /**
- * Follows one item on a copy of the open run, which has its own checkpoints. The copy is traced from time 0, so the
- * result is the same whenever the user began to follow, and the open run cannot be affected.
+ * Follows one item on a copy of the open run, which has its own checkpoints. While the trace is dormant, the copy
+ * skips ahead to a checkpoint of the open run. The result is the same as if it had been traced from time 0.
  */
 import { assertDefined } from "../base/assert.ts";
 import { deepEqual } from "../base/equality.ts";
-import { NEVER } from "../base/units.ts";
+import { type Micros, minTime, NEVER, ZERO } from "../base/units.ts";
 import { getShard, type Run, throttleCheck } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
 import { Replay } from "../model/history/replay.ts";
 import { buildFollowedItem } from "../model/observers/following/followedFrame.ts";
 import type { ItemTrace } from "../model/observers/following/itemTrace.ts";
 import { ItemTracer, type SavedTrace } from "../model/observers/following/itemTracer.ts";
+import { findPeriodStart, listWakeTimes } from "../model/observers/following/tracingSchedule.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { FollowedItem } from "../model/protocol/following/followedItem.ts";
@@ -29,31 +30,42 @@ export interface ShownMoment {
 /** Labels that vanish after a seek disturb more than a late frame does, so the budget is then this many times larger. */
 const SHOWN_BUDGET_FACTOR = 8;
 
+/** A skip has to save at least this many events, because restoring a checkpoint costs about as much. */
+const MIN_SKIPPED_EVENTS = 2_000;
+
 export class ItemFollower {
   readonly #id: string;
   readonly #dataset: DatasetContent;
   readonly #clock: RealClock;
   readonly #timeline: Timeline;
+  readonly #getOpenTimeline: () => Timeline | undefined;
   readonly #tracers = new WeakMap<Run, readonly ItemTracer[]>();
   /** Counts across frames, because during playback a frame has only a few events. */
   readonly #isCheckDue = throttleCheck(() => true);
   #replay: Replay | undefined;
+  /** After a skip, the traces of the replay are valid only from the period that begins at this time. */
+  #validFrom: Micros = ZERO;
+  #wakeTimes: readonly Micros[];
   /** The moment that was asked for last. */
   #lastMoment: ShownMoment | undefined;
   /** True if the last frame had the item. */
   #isShown = false;
 
-  constructor(id: string, inputs: RunInputs, dataset: DatasetContent, clock: RealClock) {
+  constructor(
+    id: string,
+    inputs: RunInputs,
+    dataset: DatasetContent,
+    clock: RealClock,
+    getOpenTimeline: () => Timeline | undefined = () => undefined,
+  ) {
     this.#id = id;
     this.#dataset = dataset;
     this.#clock = clock;
+    this.#getOpenTimeline = getOpenTimeline;
+    this.#wakeTimes = listWakeTimes(id, inputs.commands);
     this.#timeline = new Timeline(inputs, dataset).record({
-      attach: (run, savedTraces: readonly SavedTrace[] | undefined) => {
-        for (const { state } of run.clusters) monitorOf(state).endWaiting();
-        const tracers = run.clusters.map((cluster, shard) => new ItemTracer(cluster, id, savedTraces?.[shard]));
-        this.#tracers.set(run, tracers);
-      },
-      save: (run) => this.#getTracers(run).map((tracer) => tracer.save()),
+      attach: (run, savedTraces: readonly SavedTrace[] | undefined) => this.#attach(run, savedTraces),
+      save: (run) => (this.#isValid(run) ? this.#save(run) : undefined),
     });
   }
 
@@ -86,26 +98,69 @@ export class ItemFollower {
   #advance(shown: ShownMoment, budgetMs: number): Run | undefined {
     const { inputs, moment } = shown;
     this.#lastMoment = shown;
-    const replay = this.#planReplay(inputs, moment);
-    this.#replay = replay;
+    let replay = this.#planReplay(inputs, moment);
     const end = this.#clock.now() + budgetMs;
     const shouldStop = (): boolean => {
       if (!this.#isCheckDue()) return false;
       this.#timeline.checkpointIfDue(replay.run, moment);
-      return this.#clock.now() >= end;
+      return this.#clock.now() >= end || this.#findSkip(replay) !== undefined;
     };
-    return replay.hasFound || replay.advance(shouldStop) ? replay.run : undefined;
+    do {
+      replay = this.#findSkip(replay)?.() ?? replay;
+      this.#replay = replay;
+      if (!replay.hasFound && !replay.advance(shouldStop)) continue;
+      for (const tracer of this.#getTracers(replay.run)) tracer.enterPeriod(replay.run.at);
+      // A search for steps does not skip, so it needs a checkpoint after the last skip.
+      if (this.#validFrom > ZERO) this.#timeline.checkpointIfDue(replay.run);
+      this.#validFrom = ZERO;
+      return replay.run;
+    } while (this.#clock.now() < end);
+    return undefined;
+  }
+
+  /** Returns a function that moves the traces to a later checkpoint of the open run, if they are dormant until then. */
+  #findSkip({ run, to, end }: Replay): (() => Replay) | undefined {
+    const start = findPeriodStart(this.#getTracers(run).reduce((at, tracer) => minTime(at, tracer.dormantUntil), end));
+    if (start <= run.at) return undefined;
+    const [{ inputs }, openTimeline] = [this.#timeline, this.#getOpenTimeline()];
+    const skippedEvents = (openTimeline?.findCheckpoint(start)?.totalEvents ?? 0) - run.totalEvents;
+    if (skippedEvents < MIN_SKIPPED_EVENTS || !openTimeline || !deepEqual(openTimeline.inputs, inputs))
+      return undefined;
+    return () => {
+      const laterRun = openTimeline.replayTo(start).run;
+      for (const { state } of laterRun.clusters) state.observer = undefined;
+      this.#attach(laterRun, this.#save(run));
+      this.#validFrom = start;
+      return new Replay(inputs, this.#dataset, to, laterRun);
+    };
+  }
+
+  #attach(run: Run, savedTraces: readonly SavedTrace[] | undefined): void {
+    for (const { state } of run.clusters) monitorOf(state).endWaiting();
+    const tracers = run.clusters.map(
+      (cluster, shard) => new ItemTracer(cluster, this.#id, () => this.#wakeTimes, savedTraces?.[shard]),
+    );
+    this.#tracers.set(run, tracers);
+  }
+
+  #save(run: Run): readonly SavedTrace[] {
+    return this.#getTracers(run).map((tracer) => tracer.save());
+  }
+
+  #isValid(run: Run): boolean {
+    return this.#getTracers(run).every(({ periodStart }) => periodStart >= this.#validFrom);
   }
 
   traceSteps(inputs: RunInputs): StepSource<ShardStep> {
     this.#adopt(inputs);
     const listSteps = (run: Run): readonly ShardStep[] =>
       this.#readTraces(run).flatMap(({ steps }, shard) => [...steps.values()].map((step) => ({ ...step, shard })));
-    return { timeline: this.#timeline, watch: (run) => () => listSteps(run) };
+    return { timeline: this.#timeline, remembersSteps: true, watch: (run) => () => listSteps(run) };
   }
 
   #planReplay(inputs: RunInputs, moment: RunMoment): Replay {
     this.#adopt(inputs);
+    if (moment.at < this.#validFrom) this.#discardReplay();
     const lastReplay = this.#replay;
     if (lastReplay?.hasFound && deepEqual(lastReplay.to, moment)) return lastReplay;
     // A request leaves in the instant of its command, within which a timeline would not continue a run.
@@ -119,11 +174,18 @@ export class ItemFollower {
     const previous = this.#timeline.inputs;
     if (inputs === previous) return;
     this.#timeline.switchInputs(inputs);
+    this.#wakeTimes = listWakeTimes(this.#id, inputs.commands);
     const run = this.#replay?.run;
     if (run === undefined) return;
     const executedCount = run.commands.length;
     const hasSamePast = deepEqual(inputs.commands.slice(0, executedCount), previous.commands.slice(0, executedCount));
-    if (!hasSamePast || (inputs.commands[executedCount]?.at ?? NEVER) < run.nextCommandAt) this.#replay = undefined;
+    const isCommandMissed = (inputs.commands[executedCount]?.at ?? NEVER) < run.nextCommandAt;
+    if (!hasSamePast || isCommandMissed || !this.#isValid(run)) this.#discardReplay();
+  }
+
+  #discardReplay(): void {
+    this.#replay = undefined;
+    this.#validFrom = ZERO;
   }
 
   #getTracers(run: Run): readonly ItemTracer[] {

@@ -64,6 +64,7 @@ function traceCluster(timeline: Timeline, scope: ClusterScope): StepSource<Clust
 export class RunStepper {
   readonly #clock: RealClock;
   readonly #getDataset: (inputs: RunInputs) => DatasetContent;
+  readonly #getOpenTimeline: () => Timeline | undefined;
   #follower: ItemFollower | undefined;
   /** Where the last step led. */
   #lastStep: (ShownMoment & { readonly step: ClusterStep | undefined }) | undefined;
@@ -72,9 +73,14 @@ export class RunStepper {
   /** Where Next step last found nothing. */
   #end: (ShownMoment & { readonly scope: StepScope }) | undefined;
 
-  constructor(clock: RealClock, getDataset: (inputs: RunInputs) => DatasetContent) {
+  constructor(
+    clock: RealClock,
+    getDataset: (inputs: RunInputs) => DatasetContent,
+    getOpenTimeline: () => Timeline | undefined,
+  ) {
     this.#clock = clock;
     this.#getDataset = getDataset;
+    this.#getOpenTimeline = getOpenTimeline;
   }
 
   /** Undefined if the playhead should stay. */
@@ -152,7 +158,7 @@ export class RunStepper {
       // A late question about another item must not replace the follower that frames use.
       follower =
         [this.#follower, follower].find((candidate) => candidate?.serves(question.id, inputs)) ??
-        new ItemFollower(question.id, inputs, this.#getDataset(inputs), this.#clock);
+        this.#createFollower(question.id, inputs);
       const shown = isPlaying ? (follower.lastMoment ?? present) : present;
       const steps = follower.listSteps(question, shown, QUERY_SLICE_MS);
       if (steps !== undefined) return steps;
@@ -165,8 +171,11 @@ export class RunStepper {
   }
 
   #getFollower(id: string, inputs: RunInputs): ItemFollower {
-    if (!this.#follower?.serves(id, inputs))
-      this.#follower = new ItemFollower(id, inputs, this.#getDataset(inputs), this.#clock);
+    if (!this.#follower?.serves(id, inputs)) this.#follower = this.#createFollower(id, inputs);
     return this.#follower;
+  }
+
+  #createFollower(id: string, inputs: RunInputs): ItemFollower {
+    return new ItemFollower(id, inputs, this.#getDataset(inputs), this.#clock, this.#getOpenTimeline);
   }
 }

@@ -230,8 +230,10 @@ export class HostedSession implements ControllableSession {
 
   async #loadStepper(): Promise<RunStepper> {
     const { RunStepper } = await stepperModule.load();
-    this.#stepper ??= new RunStepper(this.#clock, ({ config: { workload } }) =>
-      this.#datasetByName(workload.dataset, workload.embedding),
+    this.#stepper ??= new RunStepper(
+      this.#clock,
+      ({ config: { workload } }) => this.#datasetByName(workload.dataset, workload.embedding),
+      () => this.#player.openRun?.navigator.timeline,
     );
     return this.#stepper;
   }

@@ -15,6 +15,8 @@ export interface ShardStep extends StepPosition {
 
 export interface StepSource<Step extends ShardStep> {
   readonly timeline: Timeline;
+  /** True if the steps before a checkpoint are saved with it. */
+  readonly remembersSteps?: true;
   /** Starts observing a run of the timeline. The result lists the known steps in order, between any two events. */
   readonly watch: (run: Run) => () => readonly Step[];
 }
@@ -45,13 +47,17 @@ function isAhead({ isFault, at, shard, event }: ShardStep, position: RunPosition
 }
 
 export async function findStep<Step extends ShardStep>(
-  { timeline, watch }: StepSource<Step>,
+  { timeline, watch, remembersSteps }: StepSource<Step>,
   { dataset, clock, shown, direction, limit }: StepSearch,
 ): Promise<Step | undefined> {
   const { inputs } = timeline;
   // The previous step may lie before the last checkpoint, so each further attempt begins twice as far back.
   for (let latestStart: number = shown.at; ; ) {
-    const replay = timeline.replayTo(addTime(shown.at, micros(1)), undefined, ({ at }) => at < latestStart);
+    const replay = timeline.replayTo(
+      addTime(shown.at, micros(1)),
+      undefined,
+      ({ at }) => remembersSteps ?? at < latestStart,
+    );
     const { run } = replay;
     const start = capturePosition(run);
     for (const { state } of run.clusters) monitorOf(state).endWaiting();
@@ -72,7 +78,7 @@ export async function findStep<Step extends ShardStep>(
       lastStep !== undefined && lastStep.at + 1 >= shown.at && lastStep.event === getShard(shown, lastStep.shard).event
         ? steps.at(-2)
         : lastStep;
-    if (previous !== undefined || start.totalEvents === 0) return previous;
+    if (previous !== undefined || remembersSteps || start.totalEvents === 0) return previous;
     latestStart = 2 * start.at - shown.at;
   }
 }

@@ -2,8 +2,8 @@
  * `npm run bench` prints the median of several runs for each benchmark, with a calibration score. Judge a change by
  * ratios on one machine, never by absolute times. Optional arguments:
  *
- * - `headless`, `memory`, `comlink`, `page`, `seek`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`, `drill-50`,
- *   `drill-200`, `texts`, `texts-page`: run only these benchmarks.
+ * - `headless`, `memory`, `comlink`, `page`, `seek`, `following`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`,
+ *   `drill-50`, `drill-200`, `texts`, `texts-page`: run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
  * - `drill-against DIR`: compare the speed of drills with another checkout, which must be built.
@@ -18,6 +18,7 @@ import { benchmarkAgainstCheckout } from "./compareCheckouts.ts";
 import { benchmarkDownloads } from "./downloads.ts";
 import { benchmarkDrill, benchmarkDrillAgainst, benchmarkDrillGrowth, benchmarkLargeDrill } from "./drill.ts";
 import { benchmarkEmbeddingMap } from "./embeddingMap.ts";
+import { benchmarkFollowing } from "./following.ts";
 import { benchmarkFrames } from "./frames.ts";
 import { benchmarkHeadless } from "./headless.ts";
 import { benchmarkHnsw } from "./hnsw.ts";
@@ -40,6 +41,7 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   downloads: benchmarkDownloads,
   page: benchmarkPage,
   seek: benchmarkSeeking,
+  following: benchmarkFollowing,
   search: benchmarkSearch,
   texts: benchmarkTextEmbedding,
   "texts-page": benchmarkTextImport,

@@ -1,5 +1,6 @@
 /** What is known about one item's past in one cluster. It is plain data, so that a checkpoint can copy it. */
 
+import { deepClone } from "../../../base/deepClone.ts";
 import type { ClientId, LogIndex, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type {
@@ -93,6 +94,11 @@ export function createItemTrace(id: string): ItemTrace {
     step: undefined,
     hasLaterFault: false,
   };
+}
+
+/** Shares the versions and the latest content, which never change. */
+export function copyTrace(trace: ItemTrace): ItemTrace {
+  return deepClone(trace, (value) => "payload" in value);
 }
 
 const MAX_REMEMBERED_ENTRIES = 2_000;

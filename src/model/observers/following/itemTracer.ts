@@ -1,9 +1,10 @@
 /**
- * Observes a cluster event by event from its start, and finds the steps of one item. Observers are called before an
+ * Observes a cluster event by event, and finds the steps of one item. Observers are called before an
  * event's effects, so an event is examined only when the next one begins or the trace is read.
  */
 import { deepEqual } from "../../../base/equality.ts";
 import { type Address, type ClientId, type LogIndex, type ReplicaId, slotOf } from "../../../base/ids.ts";
+import { addTime, type Micros, NEVER, ZERO } from "../../../base/units.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { ClientRecord, InFlightMessage, LostMessage, ReplicaRecord } from "../../cluster/world.ts";
@@ -14,14 +15,18 @@ import { FAULTS } from "../../protocol/faults/faultTable.ts";
 import type { ItemMessage, ItemStep, ReplicaStep } from "../../protocol/following/followedItem.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
 import type { StepRecord } from "../../protocol/replication/replicaWork.ts";
+import { NEXT_STEP_HORIZON } from "../../protocol/steps/steps.ts";
 import { addObserver } from "../combineObservers.ts";
 import { monitorOf } from "../monitor.ts";
+import { listFlights } from "../search/readSources.ts";
 import { StatusTracker } from "../steps/statusTracker.ts";
 import { mayChangeCopy, readDiskCopy } from "./diskCopy.ts";
-import { createItemTrace, type DiskCopy, type ItemTrace, setBounded } from "./itemTrace.ts";
+import { freezeTrace, restartTrace } from "./dormantTrace.ts";
+import { copyTrace, createItemTrace, type DiskCopy, type ItemTrace, setBounded } from "./itemTrace.ts";
 import { type MessageEvent, trackDelivery, trackLoss, trackSending } from "./messageTracking.ts";
 import { trackAfterRead, trackOperations } from "./operationTracking.ts";
 import { StepLog } from "./stepLog.ts";
+import { findPeriodStart } from "./tracingSchedule.ts";
 import { isOlderThan, resolveItem } from "./versionRecords.ts";
 
 type Flights = readonly (InFlightMessage | LostMessage)[];
@@ -40,10 +45,13 @@ interface OpenEvent {
 export interface SavedTrace {
   readonly trace: ItemTrace;
   readonly log: StepLog;
+  readonly period: Period;
 }
 
-function copyTrace({ trace, log }: SavedTrace): SavedTrace {
-  return { trace: structuredClone(trace), log: new StepLog(log) };
+interface Period {
+  readonly start: Micros;
+  /** The trace from which this period restarted, which never changes; undefined if the trace was awake. */
+  readonly frozen: ItemTrace | undefined;
 }
 
 function toMessages(events: readonly MessageEvent[]): readonly ItemMessage[] {
@@ -60,24 +68,28 @@ function findRejection(flight: InFlightMessage | undefined, effects: StepRecord[
 
 export class ItemTracer {
   readonly #state: ClusterState;
-  readonly #trace: ItemTrace;
+  readonly #listWakeTimes: () => readonly Micros[];
+  #trace: ItemTrace;
+  #period: Period;
   readonly #log: StepLog;
   readonly #status: StatusTracker;
   #openEvent: OpenEvent | undefined;
 
-  /** Without `saved`, the run must not have begun. */
-  constructor(cluster: LocalCluster, id: string, saved?: SavedTrace) {
+  /** Without `saved`, the run must not have begun. A dormant `saved` may stem from an earlier period. */
+  constructor(cluster: LocalCluster, id: string, listWakeTimes: () => readonly Micros[], saved?: SavedTrace) {
     const { state } = cluster;
-    const { trace, log } = saved === undefined ? { trace: createItemTrace(id), log: new StepLog() } : copyTrace(saved);
     this.#state = state;
-    this.#trace = trace;
-    this.#log = log;
+    this.#listWakeTimes = listWakeTimes;
+    this.#trace = saved === undefined ? createItemTrace(id) : copyTrace(saved.trace);
+    this.#log = new StepLog(saved?.log);
     this.#status = new StatusTracker(cluster);
     if (saved === undefined) {
       this.#trace.latest = state.replicas[0]?.disk.snapshot.items.find((item) => item.id === id);
       this.#readDisks();
     }
+    this.#period = saved?.period ?? { start: ZERO, frozen: freezeTrace(this.#trace) };
     addObserver(state, {
+      onSecond: (at) => this.enterPeriod(at),
       replica: (replicaId, record, flight) => this.#beginReplicaEvent(replicaId, record, flight),
       client: (clientId, record, flight) => this.#beginClientEvent(clientId, record, flight),
       controllerReceived: () => this.read(),
@@ -93,7 +105,7 @@ export class ItemTracer {
     const [trace, openEvent] = [this.#trace, this.#openEvent];
     this.#openEvent = undefined;
     const step = openEvent?.examine(openEvent.flights);
-    if (openEvent === undefined || step === undefined) return trace;
+    if (openEvent === undefined || step === undefined || this.dormantUntil > openEvent.position.at) return trace;
     const position = { ...openEvent.position, isFault: step.kind === "fault" };
     // A seek cannot stop between the commands of one instant.
     if (!deepEqual(trace.steps.get(trace.stepCount), position)) trace.stepCount += 1;
@@ -115,7 +127,36 @@ export class ItemTracer {
   }
 
   save(): SavedTrace {
-    return copyTrace({ trace: this.read(), log: this.#log });
+    return { trace: copyTrace(this.read()), log: new StepLog(this.#log), period: this.#period };
+  }
+
+  get periodStart(): Micros {
+    return this.#period.start;
+  }
+
+  /** The time of the command that wakes the trace. It is in the past if the trace is awake. */
+  get dormantUntil(): Micros {
+    const { start, frozen } = this.#period;
+    return frozen === undefined ? ZERO : (this.#listWakeTimes().find((at) => at >= start) ?? NEVER);
+  }
+
+  /** Call this once all events before `now` have happened. A shard's own clock may lag behind the run's. */
+  enterPeriod(now: Micros): void {
+    const start = findPeriodStart(now);
+    if (start <= this.#period.start) return;
+    this.read();
+    const frozen = this.dormantUntil >= start ? this.#period.frozen : this.#freezeIfSettled(start);
+    this.#period = { start, frozen };
+    if (frozen === undefined) return;
+    this.#trace = restartTrace(frozen, this.#state);
+    this.#readDisks();
+    for (const flight of listFlights(this.#state).toSorted((a, b) => a.id - b.id))
+      trackSending(this.#trace, this.#state, flight);
+  }
+
+  #freezeIfSettled(now: Micros): ItemTrace | undefined {
+    const isRecent = this.#listWakeTimes().some((at) => at < now && addTime(at, NEXT_STEP_HORIZON) >= now);
+    return isRecent || this.#isUnfinished() ? undefined : freezeTrace(this.#trace);
   }
 
   #begin(

@@ -1,14 +1,14 @@
 /** Numbers the versions of one item, and recognises them in entries, snapshots and messages. */
 import { deepEqual } from "../../../base/equality.ts";
 import type { ItemVersion } from "../../protocol/following/followedItem.ts";
-import { compareVersions, type Item, type ItemPayload, isWrite, type Version } from "../../protocol/item.ts";
+import { compareVersions, type ItemPayload, isWrite, type Version } from "../../protocol/item.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
 import type { Entry, RequestId } from "../../protocol/replication/log.ts";
 import { versionOf } from "../../replica/log.ts";
 
 /** Older records are dropped. A version that turns up again after that gets a new number. */
 const MAX_VERSION_RECORDS = 2_000;
-const NO_REQUEST: RequestId = 0;
+export const NO_REQUEST: RequestId = 0;
 
 export interface VersionRecord {
   readonly version: ItemVersion;
@@ -19,6 +19,12 @@ export interface VersionRecord {
   seen: StoredVersion["seen"];
   isAcknowledged: boolean;
   loss: "lost" | "discarded" | undefined;
+}
+
+export interface FoundWrite {
+  readonly requestId: RequestId;
+  readonly version: Version;
+  readonly payload: ItemPayload | undefined;
 }
 
 export function getPrice(payload: ItemPayload | undefined): number | undefined {
@@ -59,13 +65,25 @@ export function isEntryOf(id: string, { operation }: Entry): boolean {
   return isWrite(operation) && operation.id === id;
 }
 
+export function payloadOf({ operation }: Entry): ItemPayload | undefined {
+  return operation.kind === "put" ? operation.payload : undefined;
+}
+
+export function resolveWrite(records: VersionRecord[], write: FoundWrite): VersionRecord {
+  const { requestId, version, payload } = write;
+  if (requestId === NO_REQUEST) return resolveItem(records, write);
+  return addPosition(resolveRequest(records, requestId, payload), version);
+}
+
 export function resolveEntry(records: VersionRecord[], entry: Entry): VersionRecord {
-  const payload = entry.operation.kind === "put" ? entry.operation.payload : undefined;
-  return addPosition(resolveRequest(records, entry.requestId, payload), versionOf(entry));
+  return addPosition(resolveRequest(records, entry.requestId, payloadOf(entry)), versionOf(entry));
 }
 
 /** A position alone is not enough, because a cluster that has lost its disks uses its terms again. */
-export function resolveItem(records: VersionRecord[], { version, payload }: Item): VersionRecord {
+export function resolveItem(
+  records: VersionRecord[],
+  { version, payload }: Omit<FoundWrite, "requestId">,
+): VersionRecord {
   const existing = records.findLast((record) => isAt(record, version) && deepEqual(record.version.payload, payload));
   return existing ?? addPosition(addRecord(records, NO_REQUEST, payload), version);
 }
