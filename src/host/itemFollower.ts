@@ -6,7 +6,9 @@ import { assertDefined } from "../base/assert.ts";
 import { deepEqual } from "../base/equality.ts";
 import { type Micros, minTime, NEVER, ZERO } from "../base/units.ts";
 import { getShard, type Run, throttleCheck } from "../model/cluster/run.ts";
+import { isAtMoment } from "../model/cluster/runMoment.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
+import { copyRun } from "../model/history/copyRun.ts";
 import { Replay } from "../model/history/replay.ts";
 import { buildFollowedItem } from "../model/observers/following/followedFrame.ts";
 import type { ItemTrace } from "../model/observers/following/itemTrace.ts";
@@ -17,6 +19,7 @@ import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { FollowedItem } from "../model/protocol/following/followedItem.ts";
 import type { ItemSteps, ItemStepsQuestion } from "../model/protocol/following/itemSteps.ts";
 import type { RunInputs, RunMoment } from "../model/protocol/session.ts";
+import type { Checkpointer } from "./checkpointer.ts";
 import type { RealClock } from "./realClock.ts";
 import type { ShardStep, StepSource } from "./stepSearch.ts";
 
@@ -32,19 +35,23 @@ const SHOWN_BUDGET_FACTOR = 8;
 
 /** A skip has to save at least this many events, because restoring a checkpoint costs about as much. */
 const MIN_SKIPPED_EVENTS = 2_000;
+/** After this many events, the copy shares its log entries with the checkpointer's copy again. */
+const MAX_UNSHARED_EVENTS = 30_000;
+const MAX_CHECKPOINT_BYTES = 1.75 * 1_024 * 1_024;
 
 export class ItemFollower {
   readonly #id: string;
   readonly #dataset: DatasetContent;
   readonly #clock: RealClock;
   readonly #timeline: Timeline;
-  readonly #getOpenTimeline: () => Timeline | undefined;
+  readonly #getCheckpointer: () => Checkpointer | undefined;
   readonly #tracers = new WeakMap<Run, readonly ItemTracer[]>();
   /** Counts across frames, because during playback a frame has only a few events. */
   readonly #isCheckDue = throttleCheck(() => true);
   #replay: Replay | undefined;
   /** After a skip, the traces of the replay are valid only from the period that begins at this time. */
   #validFrom: Micros = ZERO;
+  #sharedEvents = 0;
   #wakeTimes: readonly Micros[];
   /** The moment that was asked for last. */
   #lastMoment: ShownMoment | undefined;
@@ -56,14 +63,14 @@ export class ItemFollower {
     inputs: RunInputs,
     dataset: DatasetContent,
     clock: RealClock,
-    getOpenTimeline: () => Timeline | undefined = () => undefined,
+    getCheckpointer: () => Checkpointer | undefined = () => undefined,
   ) {
     this.#id = id;
     this.#dataset = dataset;
     this.#clock = clock;
-    this.#getOpenTimeline = getOpenTimeline;
+    this.#getCheckpointer = getCheckpointer;
     this.#wakeTimes = listWakeTimes(id, inputs.commands);
-    this.#timeline = new Timeline(inputs, dataset).record({
+    this.#timeline = new Timeline(inputs, dataset, undefined, undefined, MAX_CHECKPOINT_BYTES).record({
       attach: (run, savedTraces: readonly SavedTrace[] | undefined) => this.#attach(run, savedTraces),
       save: (run) => (this.#isValid(run) ? this.#save(run) : undefined),
     });
@@ -113,7 +120,8 @@ export class ItemFollower {
       // A search for steps does not skip, so it needs a checkpoint after the last skip.
       if (this.#validFrom > ZERO) this.#timeline.checkpointIfDue(replay.run);
       this.#validFrom = ZERO;
-      return replay.run;
+      this.#replay = this.#shareMemory(replay, moment);
+      return this.#replay.run;
     } while (this.#clock.now() < end);
     return undefined;
   }
@@ -122,7 +130,7 @@ export class ItemFollower {
   #findSkip({ run, to, end }: Replay): (() => Replay) | undefined {
     const start = findPeriodStart(this.#getTracers(run).reduce((at, tracer) => minTime(at, tracer.dormantUntil), end));
     if (start <= run.at) return undefined;
-    const [{ inputs }, openTimeline] = [this.#timeline, this.#getOpenTimeline()];
+    const [{ inputs }, openTimeline] = [this.#timeline, this.#getCheckpointer()?.timeline];
     const skippedEvents = (openTimeline?.findCheckpoint(start)?.totalEvents ?? 0) - run.totalEvents;
     if (skippedEvents < MIN_SKIPPED_EVENTS || !openTimeline || !deepEqual(openTimeline.inputs, inputs))
       return undefined;
@@ -135,8 +143,26 @@ export class ItemFollower {
     };
   }
 
+  /** Moves the traces to a fork of the checkpointer's run, which usually stands at the same moment during playback. */
+  #shareMemory(replay: Replay, moment: RunMoment): Replay {
+    const original = this.#getCheckpointer()?.run;
+    const isDue = Math.abs(replay.run.totalEvents - this.#sharedEvents) > MAX_UNSHARED_EVENTS;
+    if (!isDue || !original || !isAtMoment(original, moment) || original.nextCommandAt !== replay.run.nextCommandAt)
+      return replay;
+    this.#sharedEvents = original.totalEvents;
+    const fork = new Replay(this.#timeline.inputs, this.#dataset, moment, copyRun(original, this.#dataset));
+    this.#attach(fork.run, this.#save(replay.run));
+    fork.advance();
+    return fork;
+  }
+
   #attach(run: Run, savedTraces: readonly SavedTrace[] | undefined): void {
-    for (const { state } of run.clusters) monitorOf(state).endWaiting();
+    for (const { state } of run.clusters) {
+      const monitor = monitorOf(state);
+      monitor.endWaiting();
+      // A trace needs no checkers, which take half of a long run's memory.
+      monitor.verdicts = undefined;
+    }
     const tracers = run.clusters.map(
       (cluster, shard) => new ItemTracer(cluster, this.#id, () => this.#wakeTimes, savedTraces?.[shard]),
     );

@@ -15,6 +15,7 @@ import type {
   StepOutcome,
   StepScope,
 } from "../model/protocol/steps/steps.ts";
+import type { Checkpointer } from "./checkpointer.ts";
 import { ItemFollower, type ShownMoment } from "./itemFollower.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import { findHorizon, findStep, type ShardStep, type StepSearch, type StepSource } from "./stepSearch.ts";
@@ -64,7 +65,7 @@ function traceCluster(timeline: Timeline, scope: ClusterScope): StepSource<Clust
 export class RunStepper {
   readonly #clock: RealClock;
   readonly #getDataset: (inputs: RunInputs) => DatasetContent;
-  readonly #getOpenTimeline: () => Timeline | undefined;
+  readonly #getCheckpointer: () => Checkpointer | undefined;
   #follower: ItemFollower | undefined;
   /** Where the last step led. */
   #lastStep: (ShownMoment & { readonly step: ClusterStep | undefined }) | undefined;
@@ -76,11 +77,11 @@ export class RunStepper {
   constructor(
     clock: RealClock,
     getDataset: (inputs: RunInputs) => DatasetContent,
-    getOpenTimeline: () => Timeline | undefined,
+    getCheckpointer: () => Checkpointer | undefined,
   ) {
     this.#clock = clock;
     this.#getDataset = getDataset;
-    this.#getOpenTimeline = getOpenTimeline;
+    this.#getCheckpointer = getCheckpointer;
   }
 
   /** Undefined if the playhead should stay. */
@@ -176,6 +177,6 @@ export class RunStepper {
   }
 
   #createFollower(id: string, inputs: RunInputs): ItemFollower {
-    return new ItemFollower(id, inputs, this.#getDataset(inputs), this.#clock, this.#getOpenTimeline);
+    return new ItemFollower(id, inputs, this.#getDataset(inputs), this.#clock, this.#getCheckpointer);
   }
 }

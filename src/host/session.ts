@@ -233,7 +233,7 @@ export class HostedSession implements ControllableSession {
     this.#stepper ??= new RunStepper(
       this.#clock,
       ({ config: { workload } }) => this.#datasetByName(workload.dataset, workload.embedding),
-      () => this.#player.openRun?.navigator.timeline,
+      () => this.#player.openRun?.navigator.checkpoints,
     );
     return this.#stepper;
   }

@@ -4,25 +4,13 @@ import type { Page } from "playwright-core";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate } from "./measure.ts";
 import { createCpuTimer } from "./page.ts";
-import { measureFrameIntervals, toFullUiUrl, withPage } from "./pageHelpers.ts";
+import { BUSY_SCENARIO, measureFrameIntervals, toFullUiUrl, withPage } from "./pageHelpers.ts";
 import { serveBuild } from "./servers.ts";
 
 const ROUNDS = 5;
 
 /** How long a build may take to show the scene. */
 const SCENE_TIMEOUT_MS = 60_000;
-
-/** Nine replicas with about two hundred messages in flight, slow enough for each of them to be drawn. */
-const BUSY_SCENARIO = {
-  format: "replicascope-scenario",
-  version: 1,
-  seed: 1,
-  view: { at: "3s", speed: 0.02 },
-  cluster: { replicas: 9, leader: "r1", electionTimeout: ["4500ms", "9s"], heartbeatInterval: "60ms" },
-  network: { latency: { uniform: ["300ms", "350ms"] } },
-  workload: { writesPerSecond: 14, searchesPerSecond: 2 },
-  until: "600s",
-};
 
 /** Waits until the scene plays. Older builds call the replicas "servers". */
 async function waitForScene(page: Page, folder: string): Promise<void> {

@@ -6,15 +6,17 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { assertDefined } from "../../src/base/assert.ts";
-import { type Micros, seconds } from "../../src/base/units.ts";
+import { clientId } from "../../src/base/ids.ts";
+import { addTime, type Micros, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { getShard } from "../../src/model/cluster/run.ts";
 import { listAcknowledgedItems } from "../../src/model/observers/groundTruth.ts";
 import "../../src/model/shards/shardedRun.ts";
 import { Checkpointer } from "../../src/host/checkpointer.ts";
 import { DiagramQueries } from "../../src/host/diagramQueries.ts";
+import { ItemFollower } from "../../src/host/itemFollower.ts";
 import { systemClock } from "../../src/host/realClock.ts";
-import { createRun } from "../../src/model/history/replay.ts";
+import { createRun, replay } from "../../src/model/history/replay.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_WORKLOAD, defaultRun } from "../../src/model/protocol/config/defaults.ts";
@@ -64,7 +66,30 @@ function createRunWithDiagrams(): Advance {
   };
 }
 
-/** The same for the largest cluster that the page shows, with the history of an item of its last shard. */
+/**
+ * The run, the copy that takes checkpoints, and the copy that follows a product. The user reads that product every ten
+ * seconds, so its trace is never dormant and its list of steps is full.
+ */
+function createFollowedRun(): Advance {
+  const dataset = datasetByName("products");
+  const command = { kind: "read", client: clientId(1), id: "p-001" } as const;
+  const commands = Array.from({ length: 366 }, (_, index) => ({ at: seconds(10 * index + 5), command }));
+  const followed = { ...inputs, commands };
+  const run = createRun(followed, dataset);
+  monitorOf(run.state).endWaiting();
+  const checkpointer = new Checkpointer(followed, dataset, systemClock);
+  const follower = new ItemFollower(command.id, followed, dataset, systemClock, () => checkpointer);
+  return async (at) => {
+    while (run.at < at) {
+      await checkpointer.read(replay(followed, dataset, addTime(run.at, seconds(10)), run).at, () => undefined);
+      const moment = { at: run.at, eventCount: run.totalEvents, hash: run.hash() };
+      follower.describe({ inputs: followed, moment, shard: 0 }, Number.POSITIVE_INFINITY);
+    }
+    return run.at;
+  };
+}
+
+/** Like {@link createRunWithDiagrams}, for the largest cluster that the page shows, with the history of an item of its last shard. */
 function createShardsWithDiagram(): Advance {
   const dataset = datasetByName("products");
   const sharded = compileInputs({ shards: { count: 12, machines: 9 }, workload: { writesPerSecond: 10 } });
@@ -99,6 +124,7 @@ export async function benchmarkMemory(): Promise<readonly BenchmarkResult[]> {
     ["alone", createPlainRun, "<= 20"],
     ["with checkpoints", createCheckpointedRun, "<= 20"],
     ["playing with a diagram open", createRunWithDiagrams, "<= 40"],
+    ["playing while a product is followed", createFollowedRun, "<= 40"],
   ] as const) {
     const what = `one simulated hour, 3 replicas, 10 writes/s, ${variant}`;
     const unit = "MB beyond the first minute";

@@ -1,12 +1,13 @@
 /**
  * Measures the built app in Chromium: time to the first leader, and frame rate with nine
- * replicas and about 200 messages in flight. The run is configured through the UI.
+ * replicas and about 200 messages in flight, on the stage and with the message diagram open.
  */
 
 import type { Browser, Page } from "playwright-core";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, measureRepeatedly, quantile } from "./measure.ts";
 import {
+  BUSY_SCENARIO,
   LEADER_SELECTOR,
   measureFrameIntervals,
   openAllSettings,
@@ -175,6 +176,52 @@ async function smoothFigures(browser: Browser, address: string): Promise<readonl
   ];
 }
 
+/** Plays the busy scene with the message diagram open, until the diagram has had time to fill. */
+async function playWithDiagram(page: Page, address: string, speed: number): Promise<void> {
+  await page.route("**/busy.json", (route) => route.fulfill({ json: { ...BUSY_SCENARIO, view: { at: "3s", speed } } }));
+  await page.goto(`${toFullUiUrl(address)}&scenario=busy.json&view=spacetime`);
+  await page.getByRole("button", { name: /^View: Message/ }).waitFor();
+  await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
+  await page.waitForTimeout(3_000);
+}
+
+async function diagramFigures(browser: Browser, address: string): Promise<readonly BenchmarkResult[]> {
+  const results: BenchmarkResult[] = [];
+  for (const [label, speed] of [
+    ["1/50", 0.02],
+    ["1x", 1],
+  ] as const) {
+    const name = `nine replicas with the message diagram, ${label}`;
+    const runs: Smoothness[] = [];
+    const frameRate = await measureRepeatedly({ what: name, unit: "frames per s", target: ">= 58" }, RUNS, () =>
+      withPage(browser, async (page) => {
+        await playWithDiagram(page, address, speed);
+        const run = await smoothness(page, 5);
+        runs.push(run);
+        return run.framesPerSecond;
+      }),
+    );
+    const flights = await withPage(browser, async (page) => {
+      const countFlights = await watchFlights(page);
+      await playWithDiagram(page, address, speed);
+      return await countFlights();
+    });
+    results.push(
+      { ...frameRate, what: `${name}, messages in flight`, unit: "", target: ">= 200", runs: [flights] },
+      frameRate,
+      { ...frameRate, what: `${name}, frame time p95`, unit: "ms", target: "<= 20", runs: runs.map(({ p95 }) => p95) },
+      {
+        ...frameRate,
+        what: `${name}, main thread busy`,
+        unit: "%",
+        target: "< 40",
+        runs: runs.map(({ busy }) => busy),
+      },
+    );
+  }
+  return results;
+}
+
 export async function benchmarkPage(): Promise<readonly BenchmarkResult[]> {
   const app = await buildAndServeApp();
   try {
@@ -192,6 +239,7 @@ export async function benchmarkPage(): Promise<readonly BenchmarkResult[]> {
           calibration: [calibrate()],
         },
         ...(await smoothFigures(browser, app.address)),
+        ...(await diagramFigures(browser, app.address)),
       ];
     });
   } finally {

@@ -9,6 +9,18 @@ export const LEADER_SELECTOR = ':is([aria-label^="replica "], [aria-label^="serv
 /** The timeout for steps that are slow on a weak machine. Without one, a renamed control would hang the benchmark. */
 export const SLOW_STEP_TIMEOUT_MS = 300_000;
 
+/** Nine replicas with about two hundred messages in flight, slow enough for each of them to be drawn. */
+export const BUSY_SCENARIO = {
+  format: "replicascope-scenario",
+  version: 1,
+  seed: 1,
+  view: { at: "3s", speed: 0.02 },
+  cluster: { replicas: 9, leader: "r1", electionTimeout: ["4500ms", "9s"], heartbeatInterval: "60ms" },
+  network: { latency: { uniform: ["300ms", "350ms"] } },
+  workload: { writesPerSecond: 14, searchesPerSecond: 2 },
+  until: "600s",
+};
+
 /** The address of the page with its side panel and all controls, which a first visit does not show. */
 export function toFullUiUrl(address: string): string {
   return `${address}?show=all`;

@@ -1,8 +1,9 @@
 // Tests that following an item late in a run skips most of that run, without changing the result.
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { clientId, replicaId } from "../../src/base/ids.ts";
-import { seconds } from "../../src/base/units.ts";
+import { millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
+import { Checkpointer } from "../../src/host/checkpointer.ts";
 import { ItemFollower } from "../../src/host/itemFollower.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { Replay } from "../../src/model/history/replay.ts";
@@ -88,6 +89,27 @@ describe("following late in a run", () => {
     for (let step = 0; step < 3; step += 1) expect(await walk.step("back")).toBe(true);
     expect(walk.store.getState().virtualNow).toBeLessThan(seconds(240));
     await check();
+  });
+
+  it("gives the same result after moving to the checkpointer's copy in the middle of a write", async () => {
+    const walk = await startWalk({ ...CLUSTERS.Raft, workload: WORKLOAD });
+    await jump(walk, 250);
+    await walk.write(1, 10);
+    const { inputs } = await walk.session.inputs();
+    const dataset = datasetByName("products");
+    const checkpointer = new Checkpointer(inputs, dataset, systemClock);
+    const sharing = new ItemFollower(PRODUCT, inputs, dataset, systemClock, () => checkpointer);
+    const plain = new ItemFollower(PRODUCT, inputs, dataset, systemClock);
+    for (const at of [millis(250_025), millis(250_050), seconds(251)]) {
+      const moment = await checkpointer.read(at, (run) => ({ at, eventCount: run.totalEvents, hash: run.hash() }));
+      const [actual, expected] = [sharing, plain].map((follower) =>
+        follower.listSteps({ id: PRODUCT, limit: 500 }, { inputs, moment, shard: 0 }, Number.POSITIVE_INFINITY),
+      );
+      // The copies share their memory after 30,000 events.
+      expect(moment.eventCount).toBeGreaterThan(30_000);
+      expect(actual?.steps).not.toEqual([]);
+      expect(actual).toEqual(expected);
+    }
   });
 
   it("keeps tracing a write that has not reached every replica", async () => {

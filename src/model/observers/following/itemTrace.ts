@@ -96,15 +96,21 @@ export function createItemTrace(id: string): ItemTrace {
   };
 }
 
-/** Shares the versions and the latest content, which never change. */
+/** Shares the versions, the latest content and the positions of steps, which never change. */
 export function copyTrace(trace: ItemTrace): ItemTrace {
-  return deepClone(trace, (value) => "payload" in value);
+  return deepClone(trace, (value) => "payload" in value || "isFault" in value);
 }
 
 const MAX_REMEMBERED_ENTRIES = 2_000;
+export const MAX_REMEMBERED_STEPS = 500;
 
 /** Sets an entry, and drops the oldest one if the map is full. */
-export function setBounded<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
+export function setBounded<Key, Value>(
+  map: Map<Key, Value>,
+  key: Key,
+  value: Value,
+  limit = MAX_REMEMBERED_ENTRIES,
+): void {
   const [oldest] = map.set(key, value).keys();
-  if (oldest !== undefined && map.size > MAX_REMEMBERED_ENTRIES) map.delete(oldest);
+  if (oldest !== undefined && map.size > limit) map.delete(oldest);
 }

@@ -22,7 +22,14 @@ import { listFlights } from "../search/readSources.ts";
 import { StatusTracker } from "../steps/statusTracker.ts";
 import { mayChangeCopy, readDiskCopy } from "./diskCopy.ts";
 import { freezeTrace, restartTrace } from "./dormantTrace.ts";
-import { copyTrace, createItemTrace, type DiskCopy, type ItemTrace, setBounded } from "./itemTrace.ts";
+import {
+  copyTrace,
+  createItemTrace,
+  type DiskCopy,
+  type ItemTrace,
+  MAX_REMEMBERED_STEPS,
+  setBounded,
+} from "./itemTrace.ts";
 import { type MessageEvent, trackDelivery, trackLoss, trackSending } from "./messageTracking.ts";
 import { trackAfterRead, trackOperations } from "./operationTracking.ts";
 import { StepLog } from "./stepLog.ts";
@@ -109,7 +116,7 @@ export class ItemTracer {
     const position = { ...openEvent.position, isFault: step.kind === "fault" };
     // A seek cannot stop between the commands of one instant.
     if (!deepEqual(trace.steps.get(trace.stepCount), position)) trace.stepCount += 1;
-    setBounded(trace.steps, trace.stepCount, position);
+    setBounded(trace.steps, trace.stepCount, position, MAX_REMEMBERED_STEPS);
     trace.step = step;
     trackAfterRead(trace, step);
     trace.hasLaterFault = false;

@@ -1,5 +1,6 @@
 /** Keeps the latest steps of an item, and what has become of their messages. */
 import { assertDefined } from "../../../base/assert.ts";
+import { keepIfEqual } from "../../../base/equality.ts";
 import { type Micros, NEVER } from "../../../base/units.ts";
 import type { InFlightMessage, LostMessage } from "../../cluster/world.ts";
 import type { ItemMessage } from "../../protocol/following/followedItem.ts";
@@ -10,8 +11,7 @@ import type {
   RecordedItemStep,
 } from "../../protocol/following/itemSteps.ts";
 import { termOf } from "../../protocol/network/messages.ts";
-
-const MAX_LOGGED_STEPS = 500;
+import { MAX_REMEMBERED_STEPS } from "./itemTrace.ts";
 
 type Flight = InFlightMessage | LostMessage;
 
@@ -41,7 +41,8 @@ export class StepLog {
       const lostAt = "lostAt" in flight ? flight.lostAt : undefined;
       this.#messages.set(flight.id, { message, term: termOf(flight.message), sentAt, arrivesAt, hasArrived, lostAt });
     }
-    if (this.#steps.push(recorded) <= MAX_LOGGED_STEPS) return;
+    const copies = keepIfEqual(this.#steps.at(-1)?.copies ?? [], recorded.copies);
+    if (this.#steps.push({ ...recorded, copies }) <= MAX_REMEMBERED_STEPS) return;
     for (const { messageId } of this.#steps.splice(0, 1).flatMap(listMessages))
       if (!this.#steps.some(({ step }) => step.kind !== "fault" && step.received?.messageId === messageId))
         this.#messages.delete(messageId);
