@@ -72,10 +72,18 @@ export function placeColumns(
   right: number,
 ): { readonly columns: readonly PlacedColumn[]; readonly width: number } {
   const marks = steps.flatMap(stackMarks);
+  const hasHeadLines = steps.some(({ status }) => status.members.some(({ term, state }) => term > 0 || state !== "up"));
   const radii = columns.map(({ address, name, detail = "" }) => {
     const widths = marks.filter((mark) => mark.address === address).map(({ box }) => box.width);
     const nameWidth = estimateTextWidth(name, FONT_SIZE) + 2 * MARK_PADDING;
-    return Math.max(isClient(address) ? 0 : MIN_COLUMN_WIDTH, nameWidth, estimateTextWidth(detail), ...widths) / 2;
+    return (
+      Math.max(
+        isClient(address) || !hasHeadLines ? 0 : MIN_COLUMN_WIDTH,
+        nameWidth,
+        estimateTextWidth(detail),
+        ...widths,
+      ) / 2
+    );
   });
   const minDistances = radii.slice(1).map((radius, index) => radius + (radii[index] ?? 0) + MIN_GUTTER);
   const edges = (radii[0] ?? 0) + (radii.at(-1) ?? 0) + 2 * MARGIN;
