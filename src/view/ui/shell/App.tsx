@@ -120,13 +120,11 @@ const StepBar = lazyComponent("The step buttons", () => import("../views/parts/s
 /** True if the stage and the message diagram would be too small side by side. */
 function useIsNarrow(): boolean {
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
-  return useViewState((state) => {
-    const hasPanel = state.layout.sidePanel !== undefined;
-    const isCrowded = state.isPresenting
-      ? hasPanel || hasLessonText(state)
-      : hasPanel && state.viewport.size !== "wide";
-    return isCrowded || !isLarge;
-  });
+  const isCrowded = useViewState(
+    ({ isPresenting, layout, viewport }) =>
+      isPresenting || (layout.sidePanel !== undefined && viewport.size !== "wide"),
+  );
+  return isCrowded || !isLarge;
 }
 
 /** The message diagram needs step buttons, unless a panel has them or a lesson sets the pace. */
@@ -192,16 +190,14 @@ function StageTags() {
 function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const isNarrow = useIsNarrow();
-  const isLarge = useMediaQuery(LARGE_VIEWPORT);
   return useViewState((state) => {
     const { view } = state;
     if (hasDiagramStory(state) || fillsPage(state)) return "none";
     if (showsSlides(state)) return "class";
     if (hasLessonText(state)) return "lesson";
     if (isStandaloneView(view)) return "none";
-    // A diagram that takes the stage's place beside a panel gets its full height, too.
-    const isWide = isLarge && !(isNarrow && state.layout.sidePanel !== undefined);
-    return (view !== "stage" && isWide) || (isShardOverview(state) && isCramped) ? "small" : "large";
+    // A diagram that has to take the stage's place gets its full height, too.
+    return (view !== "stage" && !isNarrow) || (isShardOverview(state) && isCramped) ? "small" : "large";
   });
 }
 
