@@ -94,6 +94,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "teaching/glossary": [],
   "teaching/lessons": [
     "drawing/figures",
+    "drawing/messageDiagram",
     "files/importVectors",
     "files/scenarios",
     "teaching/whatIf",

@@ -98,3 +98,11 @@ test("an embedded page opens the diagram that its address names", async ({ page 
   await button(page, "Next step").click();
   await expect(button(page, "Play")).toBeVisible();
 });
+
+test("an embedded lesson shows the messages that its answer is about", async ({ page }) => {
+  await page.setViewportSize({ width: 800, height: 450 });
+  await page.goto("./?embed=1&lesson=far-copy");
+  await button(page, "Next").click();
+  await button(page, "Just watch").click();
+  await expect(page.getByRole("img", { name: /Acknowledged after 53 ms/ })).toBeInViewport({ ratio: 0.99 });
+});

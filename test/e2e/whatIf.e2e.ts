@@ -44,7 +44,7 @@ test("a value follows the mouse and keyboard without changing the lesson's run",
   await expect(page.getByRole("img", { name: /Acknowledged after 184 ms/ })).toBeVisible();
 
   // The value beside r3 in the diagram is linked to the value in the sentence.
-  const { middle, height } = await boxOf(page.locator(".message-diagram-name .what-if-number"));
+  const { middle, height } = await boxOf(page.locator(".message-diagram .what-if-number"));
   const place = await boxOf(inSentence(page).first());
   await page.mouse.move(...middle);
   await page.mouse.down();

@@ -9,7 +9,7 @@ import { measuringScenes } from "../../../data/scenarios/lessons/whatIfRuns.ts";
 import type { ChronicleSpan } from "../../../model/protocol/events/chronicle.ts";
 import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
-import { MAX_SEQUENCE_EVENTS } from "../../layout/events/messageSequence.ts";
+import { MAX_SEQUENCE_EVENTS } from "../../narration/messageDiagram/messageSequence.ts";
 import {
   getSelectedOutcome,
   previewKey,

@@ -11,7 +11,7 @@ import { describeWhatIfResult } from "../../../../src/view/controllers/lessons/w
 import { startWhatIf, type WhatIfOffer } from "../../../../src/view/controllers/lessons/whatIfPreviews.ts";
 import { createQuorumWhatIf } from "../../../../src/view/controllers/replication/quorumReplay.ts";
 import type { AppServices } from "../../../../src/view/controllers/services.ts";
-import { extractMessageSequence } from "../../../../src/view/layout/events/messageSequence.ts";
+import { extractMessageSequence, measurePath } from "../../../../src/view/narration/messageDiagram/messageSequence.ts";
 import {
   getSelectedOutcome,
   isPreviewPending,
@@ -91,7 +91,8 @@ it.each(["one-write", "far-copy", ...(isLongSuite ? ["other-continent", "write-m
     onTestFinished(startWhatIf(page, offer));
     await move(page, 0, assertDefined(offer.question.numbers[0], "a number").values.length - 1);
     const span = assertDefined(selectPreviewSpan(page.store.getState()), "a span");
-    const waited = extractMessageSequence(await page.session.query("chronicle", span), span.to)?.clientWait;
+    const sequence = extractMessageSequence(await page.session.query("chronicle", span), span.to);
+    const waited = measurePath(sequence?.writePath ?? []);
     expect(titleOf(page)).toContain(`${Math.round(toMillis(assertDefined(waited, "a saved write")))} ms`);
   },
 );

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { CONTROLLER, nameOf } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
-import { extractMessageSequence } from "../../../../src/view/layout/events/messageSequence.ts";
 import { ShivizWriter } from "../../../../src/view/layout/events/shivizLog.ts";
+import { extractMessageSequence } from "../../../../src/view/narration/messageDiagram/messageSequence.ts";
 import { chronicleOf, controllerInputs } from "../../../support/controllerChronicles.ts";
 import { drawChronicle } from "../../../support/diagramStories.ts";
 
@@ -55,8 +55,11 @@ it("gives the controller a vector clock in the ShiViz log", () => {
 });
 
 it("shows an appointment in a lesson's message diagram, and a write without pings", () => {
-  const { arrows } = assertDefined(extractMessageSequence(chronicle), "a sequence");
-  expect(arrows.map(({ to, label }) => `${nameOf(to)}: ${label}`)).toEqual(["controller: ping", "r2: appoints r2"]);
+  const { messages, labels } = assertDefined(extractMessageSequence(chronicle), "a sequence");
+  expect(messages.map(({ id, to }) => `${nameOf(to)}: ${labels?.get(id)}`)).toEqual([
+    "controller: ping",
+    "r2: appoints r2",
+  ]);
   const write = assertDefined(extractMessageSequence(chronicleOf(inputs, seconds(1))), "a sequence");
-  expect(write.arrows.filter(({ from, to }) => from === CONTROLLER || to === CONTROLLER)).toEqual([]);
+  expect(write.messages.filter(({ from, to }) => from === CONTROLLER || to === CONTROLLER)).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { isDiagramName } from "../../../../model/protocol/lessons/diagrams.ts";
 import { selectItemStory } from "../../../narration/following/itemStory.ts";
 import { isComputingRun } from "../../../narration/selectStory.ts";
 import { selectStepStory } from "../../../narration/steps/stepStory.ts";
-import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { selectLessonProgress, selectMessageDiagramSpan } from "../../../store/lessons/lessonProgress.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import { isMessageDiagram } from "../../../store/views.ts";
@@ -45,6 +45,7 @@ import ShardMap from "../../views/map/shardMap/ShardMap.tsx";
 import { installEmbeddedInput } from "./embeddedInput.ts";
 
 const Spacetime = lazyComponent("The message diagram", () => import("../../views/spacetime/Spacetime.tsx"));
+const MessageDiagram = lazyComponent("The lesson’s diagram", () => import("../../teaching/lessons/MessageDiagram.tsx"));
 
 /** The button for play and pause. It does not appear during a lesson, which has its own buttons. */
 function PlayButton() {
@@ -69,10 +70,12 @@ function Narration({ isTaught, isSharded }: { readonly isTaught: boolean; readon
 function MainView() {
   const view = useViewState((state) => state.view);
   const isOfShards = useViewState(isShardOverview);
+  const isOfMessages = useViewState((state) => selectMessageDiagramSpan(state) !== undefined);
   if (isDiagramName(view)) return <Diagram name={view} />;
   if (view === "map") return isOfShards ? <ShardMap /> : <EmbeddingMap />;
   if (isOfShards) return <ShardGrid />;
-  return view === "stage" ? <Stage /> : <Spacetime isNarrow />;
+  if (view !== "stage") return <Spacetime isNarrow />;
+  return isOfMessages ? <MessageDiagram /> : <Stage />;
 }
 
 export default function EmbeddedApp() {

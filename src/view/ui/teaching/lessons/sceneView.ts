@@ -39,8 +39,7 @@ function getNthQuery(state: ViewState, count: number): SearchQuery {
 function getStepViewKey(state: ViewState): string | undefined {
   if (state.sharded !== undefined) return undefined;
   if (isSceneOnMap(state)) return "map";
-  // The embedded app has no message diagram.
-  return isEmbedded() ? undefined : JSON.stringify(selectMessageDiagramSpan({ ...state, preview: undefined }));
+  return JSON.stringify(selectMessageDiagramSpan({ ...state, preview: undefined }));
 }
 
 /** The diagram that stays open in a sandbox that was opened from its scene. */
