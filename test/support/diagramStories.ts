@@ -1,12 +1,19 @@
 // Runs that lecturers draw on a board, and the message diagrams that the page makes of them.
+import fc from "fast-check";
 import { assertDefined } from "../../src/base/assert.ts";
-import { micros } from "../../src/base/units.ts";
+import { type Micros, micros, millis } from "../../src/base/units.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
+import { loadWordTable } from "../../src/data/wordVectors/wordTable.ts";
+import { HostedSession } from "../../src/host/session.ts";
 import type { WrittenChronicle } from "../../src/model/history/chronicleJob.ts";
 import type { ClusterSession, RunInputs } from "../../src/model/protocol/session.ts";
 import { assembleDiagram } from "../../src/view/narration/messageDiagram/assembleDiagram.ts";
 import { selectChronicleSteps } from "../../src/view/narration/messageDiagram/chronicleSelection.ts";
 import { selectItemSteps } from "../../src/view/narration/messageDiagram/itemSelection.ts";
 import { compileInputs } from "./compileInputs.ts";
+import { InlineHost } from "./inlineHost.ts";
+
+await loadWordTable();
 
 export const STORY_ITEM = "p-043";
 
@@ -79,4 +86,59 @@ export async function drawItem(session: ClusterSession, { config }: RunInputs, l
   const steps = await session.query("itemSteps", { id: STORY_ITEM, limit });
   const selection = selectItemSteps(steps, assertDefined(frame.followedItem, "the item"), CONTEXT);
   return selection && assembleDiagram(selection, config);
+}
+
+const REGIONS = [
+  { name: "Ireland", replicas: ["r1", "r2"] },
+  { name: "Virginia", replicas: ["r3"] },
+];
+
+/** One of each kind of cluster, as the fields of a scenario. */
+export const CLUSTER_KINDS = {
+  async: { cluster: { mode: "async" } },
+  quorum: { cluster: { replicas: 5, mode: "quorum" } },
+  nine: { cluster: { replicas: 9, mode: "quorum" } },
+  controller: { cluster: { mode: "sync", controller: {} } },
+  leaderless: { cluster: { mode: "leaderless" } },
+  regions: { cluster: { mode: "quorum", regions: REGIONS } },
+};
+
+const replica = fc.constantFrom("r1", "r2", "r3");
+const client = fc.constantFrom("c1", "c2", "c3");
+const request = fc.oneof(
+  fc.tuple(client, fc.integer({ min: 1, max: 1_900 })).map(([by, euros]) => write("", 100 * euros, by)),
+  fc.tuple(client, replica).map(([by, to]) => read("", by, to)),
+);
+const fault = fc.oneof(
+  fc.record({ do: fc.constantFrom("crash", "restart", "isolate"), replica }),
+  fc.record({ do: fc.constant("pause"), replica, for: fc.constant("200ms") }),
+  fc.record({ do: fc.constant("partition"), groups: fc.tuple(fc.tuple(replica, client)) }),
+  fc.constant({ do: "heal" }),
+);
+
+/** A run with random requests for the story's item and random faults, and a time at which to look at it. */
+export function arbitraryStory(kind: keyof typeof CLUSTER_KINDS) {
+  const gap = fc.oneof(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 100, max: 600 }));
+  const actions = fc.array(fc.tuple(gap, fc.oneof(request, fault)), { minLength: 2, maxLength: 7 });
+  return fc.tuple(fc.nat(1_000), fc.constantFrom(0, 8), actions, gap).map(([seed, rate, timed, lastGap]) => {
+    let ms = 2_000;
+    const script = timed.map(([pause, action]) => {
+      ms += pause;
+      return { ...action, at: `${ms}ms` };
+    });
+    const workload = { clients: 3, writesPerSecond: rate, readsPerSecond: rate, searchesPerSecond: rate / 4 };
+    const inputs = compileStory(CLUSTER_KINDS[kind].cluster, [write("2s"), ...script], { seed, workload });
+    return { inputs, now: millis(ms + lastGap) };
+  });
+}
+
+/** The diagrams of the story's item and of everything, at a time. */
+export async function drawStory(inputs: RunInputs, now: Micros, limit = 150) {
+  const session = new HostedSession({ host: new InlineHost(), datasetByName });
+  await session.pause();
+  await session.open(inputs, now);
+  const item = assertDefined(await drawItem(session, inputs, limit), "the item's diagram");
+  const chronicle = await session.query("chronicle", { from: millis(1_900), to: now, limit: 1_000_000 });
+  await session.close();
+  return { item, everything: drawChronicle(chronicle, inputs, limit), chronicle };
 }

@@ -62,6 +62,8 @@ export const HEAD_NAME_HEIGHT = 38;
 const TAIL_HEIGHT = 26;
 const DOT_SIZE = { width: 14, height: 14 };
 const BOX_CLEARANCE = 3;
+/** An arrow meets a box above its middle, apart from the arrows that leave it. */
+const ARRIVAL_LIFT = 7;
 /** The vertical distance between the crosses of messages that one wall stops. */
 const CROSS_DISTANCE = 13;
 /** How often the rows of labels that found no place are made taller. */
@@ -127,10 +129,11 @@ function placeArrows({ arrows, now }: DiagramContent, grid: Grid, boxes: readonl
   const { columns, rows, height, pixelsPerMs } = grid;
   const obstacles = boxes.map((box) => ({ box, padded: inflateBox(box, BOX_CLEARANCE) }));
   const findColumn = (address: Address): number => columns.findIndex((column) => column.address === address);
-  const findEnd = ({ at, step = -1 }: ArrowEnd, column: number, side: number): Point => {
+  const findEnd = ({ at, step = -1 }: ArrowEnd, column: number, side: number, lift = 0): Point => {
     const [row, { x = 0, address } = {}] = [rows[step], columns[column]];
     const mark = row?.marks.find((candidate) => candidate.address === address && !candidate.isNote);
-    return { x: x + side * (mark ? mark.box.width / 2 + 1 : 3), y: row?.y ?? findTimeY(rows, at, pixelsPerMs) };
+    const y = row?.y ?? findTimeY(rows, at, pixelsPerMs);
+    return mark ? { x: x + side * (mark.box.width / 2 + 2), y: y - lift } : { x: x + side * 3, y };
   };
   const place = (arrow: DiagramArrow): PlacedArrow => {
     const [from, to] = [findColumn(arrow.from), findColumn(arrow.to)];
@@ -138,7 +141,7 @@ function placeArrows({ arrows, now }: DiagramContent, grid: Grid, boxes: readonl
     const gutters = Array.from({ length: Math.abs(to - from) }, (_, step) => from + side * step - (side < 0 ? 1 : 0));
     const start = findEnd(arrow.start, from, side);
     const findTip = (): Point => {
-      if (arrow.fate === "arrived") return findEnd(arrow.end, to, -side);
+      if (arrow.fate === "arrived") return findEnd(arrow.end, to, -side, pixelsPerMs === undefined ? ARRIVAL_LIFT : 0);
       const lastGutterX = columns[gutters.at(-1) ?? from]?.gutterX ?? 0;
       if (arrow.fate === "inFlight")
         return { x: lastGutterX, y: pixelsPerMs === undefined ? height - 8 : findTimeY(rows, now, pixelsPerMs) };

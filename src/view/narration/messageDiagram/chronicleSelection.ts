@@ -184,8 +184,8 @@ export function selectChronicleSteps(
   { now, limit, showsRoutine, pinned, context }: ChronicleOptions,
 ): DiagramSelection & { readonly hasEarlier: boolean } {
   const events = traceEvents(part);
-  const eventIds = new Set<EventId | undefined>(events.map(({ id }) => id));
-  const messages = part.messages.filter(({ sentIn, sentAt }) => eventIds.has(sentIn) || sentAt < part.from);
+  const eventById = new Map<EventId | undefined, TracedEvent>(events.map((event) => [event.id, event]));
+  const messages = part.messages.filter(({ sentIn, sentAt }) => eventById.has(sentIn) || sentAt < part.from);
   const sentByEvent = group(messages, ({ sentIn }) => sentIn);
   const periodic = findPeriodicMessages({ events, messages });
   const changed = new Set(events.filter(({ logMarks }) => logMarks.length > 0).map(({ id }) => id));
@@ -214,11 +214,15 @@ export function selectChronicleSteps(
         ({ id, arrivedIn, lost }) => shown.messages.has(id) && !earlierIds.has(arrivedIn) && (lost?.at ?? from) >= from,
       )
       .map((message) => {
-        const selected = toSelectedMessage(message, eventIds.has(message.arrivedIn), now);
-        const isReply = periodic.has(message.id) && message.shape === "accepted";
-        const isMinor =
-          periodic.has(message.id) && !changed.has(message.arrivedIn ?? 0) && message.shape !== "pingReply";
-        return { ...selected, isMinor, ...(isReply && { label: "", name: "the reply to a heartbeat" }) };
+        const selected = toSelectedMessage(message, eventById.has(message.arrivedIn), now);
+        if (!periodic.has(message.id)) return selected;
+        // A periodic message is labelled with its effect, if it has one.
+        const [sender, receiver] = [eventById.get(message.sentIn), eventById.get(message.arrivedIn)];
+        const decision = sender?.facts.map(labelDecision).findLast(Boolean);
+        if (decision !== undefined) return { ...selected, label: decision };
+        if (receiver !== undefined && (receiver.logMarks.length > 0 || receiver.status !== undefined)) return selected;
+        const isReply = message.shape === "accepted" || message.shape === "pingReply";
+        return { ...selected, isMinor: true, ...(isReply && { label: "", name: "a reply" }) };
       }),
     now,
     hasEarlier,

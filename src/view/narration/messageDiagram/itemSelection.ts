@@ -24,8 +24,8 @@ type Copy = RecordedItemStep["copies"][number];
 const NO_COPY: HeldCopy = { applied: [], logged: [], hints: [], isStopped: false };
 
 const REJECTIONS = {
-  oldTerm: { note: "rejects: old term", sentence: "rejects the entries, because they come from an older term" },
-  logMismatch: { note: "rejects: logs differ", sentence: "rejects the entries, because its log does not match" },
+  oldTerm: { note: "rejected: old\u00a0term", sentence: "rejects the entries, because they come from an older term" },
+  logMismatch: { note: "rejected: logs\u00a0differ", sentence: "rejects the entries, because its log does not match" },
 } as const;
 
 function labelMessage(message: ItemMessage): string {

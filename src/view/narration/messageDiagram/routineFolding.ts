@@ -39,24 +39,28 @@ export function createCauseLookup({
   };
 }
 
-/** True for what a cluster sends again and again, even if nothing happens. `cause` led to the message. */
-function isPeriodic({ content }: ChronicleMessage, cause: ChronicleMessage | undefined): boolean {
-  switch (content.kind) {
-    case "appendEntries":
-      return content.entries.length === 0 && !content.notice;
-    case "appendReply":
-      return content.success && cause?.shape !== "entries";
-    case "ping":
-      return content.request === undefined;
-    default:
-      return content.kind === "pingReply" || content.kind === "compareTrees";
-  }
-}
-
-/** The ids of the messages that are routine unless they have an effect. */
+/** The ids of the messages that a cluster sends again and again. They are routine unless they have an effect. */
 export function findPeriodicMessages(part: RunPart): ReadonlySet<number> {
   const causeOf = createCauseLookup(part);
-  return new Set(part.messages.filter((message) => isPeriodic(message, causeOf(message))).map(({ id }) => id));
+  const rounds = new Set<EventId | undefined>(
+    part.events.filter(({ trigger }) => trigger.kind === "timer" && trigger.timer === "heartbeat").map(({ id }) => id),
+  );
+  const isPeriodic = (message: ChronicleMessage | undefined): boolean => {
+    if (message === undefined) return true;
+    const { content, sentIn } = message;
+    switch (content.kind) {
+      case "appendEntries":
+        // A heartbeat repeats the entries that its follower has not confirmed.
+        return content.entries.length === 0 ? !content.notice : rounds.has(sentIn);
+      case "appendReply":
+        return content.success && isPeriodic(causeOf(message));
+      case "ping":
+        return content.request === undefined;
+      default:
+        return content.kind === "pingReply" || content.kind === "compareTrees";
+    }
+  };
+  return new Set(part.messages.filter(isPeriodic).map(({ id }) => id));
 }
 
 /**
@@ -89,10 +93,10 @@ export function selectNotable(
   return { events: shownEvents, messages: shownMessages };
 }
 
-/** For example "12 heartbeats from r1; 6 to r3 are lost". Empty if there are only replies. */
+/** For example "12 heartbeats from r1 (6 to r3 lost)". Empty if there are only replies. */
 export function describeRoutine(messages: readonly ChronicleMessage[], now: number): string {
   const parts = Object.entries(ROUTINE_NAMES).flatMap(([shape, noun]) => {
-    const sent = messages.filter((message) => message.shape === shape);
+    const sent = messages.filter((message) => (message.shape === "entries" ? "heartbeat" : message.shape) === shape);
     if (sent.length === 0) return [];
     const list = (addresses: readonly ChronicleMessage["from"][]): string =>
       formatNames([...new Set(addresses)].sort((a, b) => a - b));
