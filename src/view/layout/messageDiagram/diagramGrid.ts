@@ -159,12 +159,15 @@ export function placeRows({ steps, arrows }: DiagramContent, options: RowOptions
   return rows;
 }
 
+/** The index of the last row up to a time, or else of the first row. */
+export function findRowAt(rows: readonly PlacedRow[], at: number): number {
+  const index = rows.findLastIndex(({ step }) => step.at <= at);
+  return Math.max(0, index);
+}
+
 /** The height of a time at which there is no step: between two rows or, when drawn to scale, at its exact place. */
 export function findTimeY(rows: readonly PlacedRow[], at: number, pixelsPerMs: number | undefined): number {
-  const index = Math.max(
-    0,
-    rows.findLastIndex(({ step }) => step.at <= at),
-  );
+  const index = findRowAt(rows, at);
   const [row, next] = [rows[index], rows[index + 1]];
   if (row === undefined || pixelsPerMs === undefined) return row?.bottom ?? 0;
   const duration = Math.max(1, (next?.step.at ?? at) - row.step.at);

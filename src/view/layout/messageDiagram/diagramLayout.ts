@@ -8,6 +8,7 @@ import { routeArrow } from "./arrowRoutes.ts";
 import type { ArrowEnd, DiagramArrow, DiagramContent } from "./diagramContent.ts";
 import {
   BAND_PADDING,
+  findRowAt,
   findTimeY,
   listTicks,
   type PlacedColumn,
@@ -71,6 +72,7 @@ const MAX_RETRIES = 3;
 
 interface Grid extends Pick<DiagramLayout, "columns" | "rows" | "height"> {
   readonly pixelsPerMs: number | undefined;
+  readonly extraHeights: ReadonlyMap<number, number>;
   readonly wallsOf: (status: ClusterStatus) => readonly number[];
 }
 
@@ -139,14 +141,17 @@ function placeArrows({ arrows, now }: DiagramContent, grid: Grid, boxes: readonl
     const [from, to] = [findColumn(arrow.from), findColumn(arrow.to)];
     const side = Math.sign(to - from);
     const gutters = Array.from({ length: Math.abs(to - from) }, (_, step) => from + side * step - (side < 0 ? 1 : 0));
-    const start = findEnd(arrow.start, from, side);
+    const tail = findEnd(arrow.start, from, side);
+    // An arrow that begins between two rows uses the space that was added there for its label.
+    const extraHeight = arrow.start.step === undefined && grid.extraHeights.get(findRowAt(rows, arrow.start.at));
+    const start = { x: tail.x, y: tail.y - (extraHeight || 0) };
     const findTip = (): Point => {
       if (arrow.fate === "arrived") return findEnd(arrow.end, to, -side, pixelsPerMs === undefined ? ARRIVAL_LIFT : 0);
       const lastGutterX = columns[gutters.at(-1) ?? from]?.gutterX ?? 0;
       if (arrow.fate === "inFlight")
         return { x: lastGutterX, y: pixelsPerMs === undefined ? height - 8 : findTimeY(rows, now, pixelsPerMs) };
       // A lost message ends at the first wall, or else just before its receiver.
-      const status = rows.findLast(({ step }) => step.at <= arrow.end.at)?.step.status;
+      const status = rows[findRowAt(rows, arrow.end.at)]?.step.status;
       const wall = gutters.find((gutter) => status && grid.wallsOf(status).includes(gutter));
       const y = Math.max(findTimeY(rows, arrow.end.at, pixelsPerMs), start.y + CROSS_DISTANCE);
       if (wall === undefined) return { x: lastGutterX, y };
@@ -198,7 +203,7 @@ export function layoutDiagram(content: DiagramContent, options: DiagramOptions):
     const markBoxes = rows.flatMap(({ marks }) => marks.map(({ box }) => box));
     const bottoms = markBoxes.map((box) => box.y + box.height);
     const height = Math.max(findTimeY(rows, content.now, pixelsPerMs), ...bottoms) + TAIL_HEIGHT;
-    const grid = { columns, rows, height, pixelsPerMs, wallsOf };
+    const grid = { columns, rows, height, pixelsPerMs, extraHeights, wallsOf };
     const boxes = [...new Set([...markBoxes, ...rows.flatMap((row) => findNode(row, columns) ?? [])])];
     const arrows = placeArrows(content, grid, boxes);
     const tips = arrows.flatMap(({ points }) => points.slice(-1).map((tip) => boxCentredAt(tip, DOT_SIZE)));
@@ -210,7 +215,9 @@ export function layoutDiagram(content: DiagramContent, options: DiagramOptions):
       columnXs: columns.map(({ x }) => x),
       obstacles: [...boxes, ...tips, ...bandTexts],
     });
-    const crowdedRows = new Set(labels.flatMap(({ box, arrows: [{ start }] }) => (box ? [] : (start.step ?? []))));
+    const crowdedRows = new Set(
+      labels.flatMap(({ box, arrows: [{ start }] }) => (box ? [] : (start.step ?? findRowAt(rows, start.at)))),
+    );
     if (crowdedRows.size > 0 && pixelsPerMs === undefined && retry < MAX_RETRIES) {
       for (const row of crowdedRows) extraHeights.set(row, (extraHeights.get(row) ?? 0) + 1.5 * LINE_HEIGHT);
       continue;
