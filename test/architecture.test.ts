@@ -71,6 +71,7 @@ const belowUi = [
   "view/store",
   "view/layout",
   "view/narration",
+  "view/narration/messageDiagram",
   "view/controllers",
   "view/storage",
 ];
@@ -319,6 +320,12 @@ const layers: readonly Layer[] = [
   { path: "view/store", layers: ["base", protocol, "view/names"], packages: ["zustand"] },
   { path: "view/layout", layers: ["base", protocol, "view/names"], packages: ["d3"] },
   { path: "view/narration", layers: ["base", protocol, "view/names", "view/store"], packages: [] },
+  // This folder writes the words that the message diagram's layout places.
+  {
+    path: "view/narration/messageDiagram",
+    layers: ["base", protocol, "view/names", "view/store", "view/layout", "view/narration"],
+    packages: ["d3"],
+  },
   {
     path: "view/controllers",
     layers: [

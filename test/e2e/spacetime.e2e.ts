@@ -1,10 +1,18 @@
-// The space-time diagram: viewing an election, selecting a vote and asking why it happened.
+// The message diagram: following a write, scrolling back, and asking why a vote happened.
 
 import type { Locator, Page } from "@playwright/test";
+import { assertDefined } from "../../src/base/assert.ts";
+import { millis } from "../../src/base/units.ts";
+import { linkFragment } from "../../src/data/link/link.ts";
+import { createPausedRunContent } from "../../src/data/link/runContent.ts";
+import type { RunInputs } from "../../src/model/protocol/session.ts";
+import { chronicleOf } from "../support/controllerChronicles.ts";
+import { compileStory, STORIES, STORY_ITEM, write } from "../support/diagramStories.ts";
 import {
   chooseView,
   healPartitionButton,
   leader,
+  openLink,
   openPanel,
   partitionNetwork,
   readReplicaLabel,
@@ -15,12 +23,12 @@ import {
 import { expect, test } from "./fixtures.ts";
 
 function diagram(page: Page): Locator {
-  return page.getByRole("region", { name: "Space-time diagram" });
+  return page.getByRole("region", { name: "Message diagram" });
 }
 
-/** Locates the last matching event in the diagram's list. */
+/** Locates the last matching row. */
 function listed(page: Page, words: RegExp): Locator {
-  return diagram(page).getByRole("list", { name: "Visible events" }).getByRole("button", { name: words }).last();
+  return diagram(page).getByRole("list", { name: "Steps" }).getByRole("button", { name: words }).last();
 }
 
 /** Kills the leader, advances past the election, and returns the killed replica's name. */
@@ -33,16 +41,61 @@ async function election(page: Page): Promise<string> {
   return old.name;
 }
 
+function followInLink(inputs: RunInputs, ms: number, selected: object = {}): string {
+  const paused = createPausedRunContent(inputs, millis(ms));
+  return linkFragment({ ...paused, view: "both", panel: "write", selected: { followed: STORY_ITEM, ...selected } });
+}
+
+test("the figure of a write grows with Next step, and its rows and arrows can be clicked", async ({ page }) => {
+  await openLink(page, followInLink(STORIES.quorumWrite, 2_001));
+  const rows = diagram(page).getByRole("list", { name: "Steps" }).getByRole("button");
+  await expect(rows).toHaveCount(2);
+  for (const count of [3, 4, 5]) {
+    await page.getByRole("button", { name: "Next step", exact: true }).first().click();
+    await expect(rows).toHaveCount(count);
+  }
+  await expect(diagram(page).locator("text", { hasText: "in its log" })).toHaveCount(3);
+
+  await diagram(page).locator(".spacetime-arrow").first().click();
+  await expect(diagram(page).getByRole("region", { name: "Selection" })).toContainText("“write €149” from c1 to r1");
+  await expect(page.getByRole("heading", { name: /c1 (to|→) r1/ })).toBeVisible();
+  await page.keyboard.press("Escape");
+
+  await listed(page, /r1 receives “write €149”/).click({ position: { x: 4, y: 4 } });
+  await expect(rows).toHaveCount(3);
+  expect(await virtualNow(page)).toBeCloseTo(2.013, 3);
+  await diagram(page).getByRole("button", { name: "To scale" }).click();
+  await expect(diagram(page).locator("text", { hasText: "2.000 s" })).toBeVisible();
+});
+
+test("a link to an event that is no step shows everything, and older steps are a click away", async ({ page }) => {
+  const workload = { clients: 3, writesPerSecond: 10, readsPerSecond: 0, searchesPerSecond: 0 };
+  const inputs = compileStory({ mode: "quorum" }, [write("2s")], { workload });
+  const { id, at } = assertDefined(
+    chronicleOf(inputs, millis(4_000), millis(3_900)).events.find(({ trigger }) => trigger.kind === "timer"),
+    "a timer",
+  );
+  await openLink(page, followInLink(inputs, 15_000, { spacetime: { kind: "event", at, event: id } }));
+  await expect(diagram(page).getByRole("button", { name: "Everything" })).toHaveAttribute("aria-pressed", "true");
+  await expect(diagram(page).locator("[aria-current]")).toBeInViewport();
+  const readStart = async () => Number.parseFloat((await listed(page, /The diagram begins/).textContent()) ?? "");
+  const start = await readStart();
+  await diagram(page).getByRole("button", { name: "Earlier steps" }).click();
+  await expect.poll(readStart).toBeLessThan(start);
+  await diagram(page).getByRole("button", { name: "Later steps" }).click();
+  await diagram(page).getByRole("button", { name: "Back to the playhead" }).click();
+  await expect.poll(readStart).toBeGreaterThan(10);
+  expect(await diagram(page).getByRole("listitem").count()).toBeLessThanOrEqual(151);
+});
+
 test("a vote can be selected, jumped to and traced back to the leader's crash", { tag: "@long" }, async ({
   still: page,
 }) => {
   const killed = await election(page);
-  await chooseView(page, "Space-time diagram");
-  for (let zoom = 0; zoom < 4; zoom += 1) await diagram(page).getByRole("button", { name: "Zoom out" }).click();
+  await chooseView(page, "Message diagram");
   const vote = listed(page, /r\d votes for r\d in term/);
-  const at = Number.parseFloat(await vote.innerText());
-  await vote.click();
-  await diagram(page).getByRole("button", { name: "Jump to event" }).click();
+  const at = Number.parseFloat((await vote.textContent()) ?? "");
+  await vote.press("Enter");
   await expect.poll(() => virtualNow(page)).toBeCloseTo(at, 2);
   await diagram(page).getByRole("button", { name: "Why?", exact: true }).click();
   const why = diagram(page).getByRole("region", { name: "Why" });
@@ -52,14 +105,14 @@ test("a vote can be selected, jumped to and traced back to the leader's crash", 
     .getByRole("button", { name: new RegExp(`You killed ${killed}`) })
     .first()
     .click();
-  await expect(listed(page, new RegExp(`You killed ${killed}`))).toHaveAttribute("aria-pressed", "true");
+  await expect(listed(page, new RegExp(`You killed ${killed}`))).toHaveAttribute("aria-current", "true");
   await page.keyboard.press("d");
   await expect(diagram(page)).toHaveCount(0);
 
   // Asking about an old event in the feed opens the diagram at that time.
   const events = await openPanel(page, "Events");
   await events.getByRole("button", { name: /^Why\? r\d is elected leader in term 1 / }).click();
-  await expect(listed(page, /r\d is elected leader in term 1 /)).toBeVisible();
+  await expect(listed(page, /r\d is elected leader in term 1 /)).toBeInViewport();
   await diagram(page).getByRole("button", { name: "Close the diagram" }).click();
 });
 

@@ -313,7 +313,14 @@ export class FakeSession implements ClusterSession, SessionActivity {
         events: [],
         messages: [],
       };
-      return this.chronicleNow ?? nothing;
+      if (this.chronicleNow === undefined) return nothing;
+      const { initialStatus, events } = this.chronicleNow;
+      return {
+        ...this.chronicleNow,
+        ...span,
+        initialStatus: events.findLast(({ at, status }) => at < span.from && status)?.status ?? initialStatus,
+        events: events.filter(({ at }) => at >= span.from && at < span.to),
+      };
     },
     why: async (question) => {
       this.whyAsked.push(question);

@@ -76,7 +76,8 @@ function groupArrows(arrows: readonly PlacedArrow[]): readonly (readonly [Placed
 
 export interface LabelSurroundings {
   readonly bounds: Box;
-  readonly columnXs: readonly number[];
+  /** The lines of the columns, and the walls. */
+  readonly verticals: readonly { readonly x: number; readonly top: number; readonly bottom: number }[];
   /** What no label may overlap. */
   readonly obstacles: readonly Box[];
 }
@@ -84,7 +85,7 @@ export interface LabelSurroundings {
 /** The labels of minor messages choose last. */
 export function placeLabels(
   arrows: readonly PlacedArrow[],
-  { bounds, columnXs, obstacles }: LabelSurroundings,
+  { bounds, verticals, obstacles }: LabelSurroundings,
 ): readonly PlacedLabel[] {
   const taken = [...obstacles];
   const lines = arrows.flatMap((placed) => segmentsOf(placed.points).map((segment) => ({ ...segment, placed })));
@@ -100,6 +101,9 @@ export function placeLabels(
     const bottom = Math.max(...places.map(({ box }) => box.y)) + LINE_HEIGHT + NEARBY_DISTANCE;
     const nearbyBoxes = taken.filter(({ y, height }) => y <= bottom && y + height >= top);
     const nearbyLines = lines.filter(({ a, b }) => a.y <= bottom && b.y >= top);
+    const nearbyVerticals = verticals.filter(
+      (line) => line.top <= top + LINE_HEIGHT && line.bottom > top + LINE_HEIGHT,
+    );
     const foreignLines = nearbyLines.filter(({ placed }) => !group.includes(placed));
     const touches = (segments: readonly Segment[], box: Box): number =>
       Number(segments.some((segment) => segmentIntersectsBox(segment, box)));
@@ -111,7 +115,7 @@ export function placeLabels(
         distanceCost +
         COSTS.crossedArrow * touches(nearbyLines, box) +
         COSTS.nearbyArrow * touches(foreignLines, inflateBox(box, NEARBY_DISTANCE)) +
-        COSTS.crossedColumn * columnXs.filter((x) => x > box.x - 4 && x < box.x + box.width + 4).length;
+        COSTS.crossedColumn * nearbyVerticals.filter(({ x }) => x > box.x - 4 && x < box.x + box.width + 4).length;
       if (best === undefined || cost < best.cost) best = { box, cost };
     }
     if (best !== undefined) taken.push(inflateBox(best.box, 2));

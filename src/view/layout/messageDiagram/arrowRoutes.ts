@@ -4,8 +4,6 @@ import { type Box, interpolatePoint, midpoint, type Point, segmentIntersectsBox,
 const CURVE_SEGMENTS = 14;
 /** How far a curve bends towards a corner of the arrow's bounding box, the gentlest first. */
 const BENDS = [0.3, 0.6, 1];
-/** How far a route through a gutter descends on its way to and from the gutter. */
-const GUTTER_DROP = 3;
 
 /** De Casteljau's algorithm. */
 function evaluateCurve(controls: readonly Point[], fraction: number): readonly Point[] {
@@ -40,8 +38,7 @@ function* listRoutes(start: Point, end: Point, gutterXs: readonly number[]): Gen
     yield sampleCurve(start, entry, exit, end);
     yield sampleCurve(start, entry, entry, entry, exit, exit, exit, end);
   }
-  const drop = Math.min(GUTTER_DROP, (end.y - start.y) / 2);
-  for (const x of gutterXs) yield [start, { x, y: start.y + drop }, { x, y: end.y - drop }, end];
+  for (const x of gutterXs) yield [start, { x, y: start.y }, { x, y: end.y }, end];
 }
 
 /** `gutterXs` are the free strips that the arrow crosses. If every route is blocked, the arrow is straight. */

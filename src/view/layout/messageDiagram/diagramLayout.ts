@@ -210,9 +210,10 @@ export function layoutDiagram(content: DiagramContent, options: DiagramOptions):
     const bandTexts = rows.flatMap(({ band }) =>
       band ? { ...band.box, width: Math.max(...band.lines.map((line) => estimateTextWidth(line))) + BAND_PADDING } : [],
     );
+    const [lifelines, walls] = [placeLifelines(grid), placeWalls(grid)];
     const labels = placeLabels(arrows, {
       bounds: { x: left, y: 0, width: width - left, height },
-      columnXs: columns.map(({ x }) => x),
+      verticals: [...lifelines, ...walls],
       obstacles: [...boxes, ...tips, ...bandTexts],
     });
     const crowdedRows = new Set(
@@ -224,8 +225,8 @@ export function layoutDiagram(content: DiagramContent, options: DiagramOptions):
     }
     return {
       ...{ width, height, headHeight: measureHeads(finalContent), columns, rows, arrows, labels },
-      lifelines: placeLifelines(grid),
-      walls: placeWalls(grid),
+      lifelines,
+      walls,
       bars: placeBars(content, grid),
       ticks: pixelsPerMs === undefined ? [] : listTicks(rows, content.now, pixelsPerMs),
     };

@@ -178,11 +178,10 @@ function listRows(
   return rows;
 }
 
-/** `hasEarlier` is true if rows were left out because of the limit. */
 export function selectChronicleSteps(
   part: ChroniclePart,
   { now, limit, showsRoutine, pinned, context }: ChronicleOptions,
-): DiagramSelection & { readonly hasEarlier: boolean } {
+): DiagramSelection {
   const events = traceEvents(part);
   const eventById = new Map<EventId | undefined, TracedEvent>(events.map((event) => [event.id, event]));
   const messages = part.messages.filter(({ sentIn, sentAt }) => eventById.has(sentIn) || sentAt < part.from);
@@ -192,8 +191,8 @@ export function selectChronicleSteps(
   const shown = selectNotable({ events, messages }, showsRoutine ? new Set() : periodic, changed, pinned);
   const allRows = listRows(events, shown, sentByEvent, now);
   const rows = allRows.slice(-limit);
-  const hasEarlier = rows.length < allRows.length;
-  const earlier = hasEarlier ? events.slice(0, events.indexOf(assertDefined(rows[0], "a row").event)) : [];
+  const earlier =
+    rows.length < allRows.length ? events.slice(0, events.indexOf(assertDefined(rows[0], "a row").event)) : [];
   const from = earlier.at(-1)?.at ?? part.from;
   const earlierIds = new Set<EventId | undefined>(earlier.map(({ id }) => id));
   const initialMarks = part.initialStates.flatMap(({ replicaId, replicaState }) => {
@@ -225,6 +224,5 @@ export function selectChronicleSteps(
         return { ...selected, isMinor: true, ...(isReply && { label: "", name: "a reply" }) };
       }),
     now,
-    hasEarlier,
   };
 }

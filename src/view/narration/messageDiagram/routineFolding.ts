@@ -75,7 +75,10 @@ export function selectNotable(
 ): EventsAndMessages {
   const decisions = new Set<EventId | undefined>(events.filter(({ facts }) => facts.length > 0).map(({ id }) => id));
   const isNotable = ({ id, shape, sentIn }: ChronicleMessage): boolean =>
-    !periodic.has(id) || pinned.messages.has(id) || (shape === "pingReply" && decisions.has(sentIn));
+    !periodic.has(id) ||
+    pinned.messages.has(id) ||
+    (sentIn !== undefined && pinned.events.has(sentIn)) ||
+    (shape === "pingReply" && decisions.has(sentIn));
   const notable = messages.filter(isNotable);
   const shownMessages = new Set(notable.map(({ id }) => id));
   const shownEvents = new Set(notable.flatMap(({ sentIn, arrivedIn }) => [sentIn ?? [], arrivedIn ?? []].flat()));

@@ -1,5 +1,5 @@
 /** The message diagram in the page: it scrolls below its column heads, and its rows and arrows can be chosen. */
-import { type ReactNode, type UIEvent, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, type UIEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { Explanation } from "../../../../model/protocol/events/chronicle.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
 import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
@@ -35,6 +35,7 @@ function ArrowTargets({ layout, explanation }: { layout: DiagramLayout; explanat
   const { hoverMessage } = services.store.getState();
   const hoveredId = useViewState((state) => state.hoveredMessage);
   const selection = useViewState((state) => state.spacetimeSelection);
+  useEffect(() => () => hoverMessage(undefined), [hoverMessage]);
   const causes = new Set(explanation?.messages.map(({ id }) => id));
   return layout.arrows.map(({ arrow, points }) => (
     // biome-ignore lint/a11y/noStaticElementInteractions: the details of a row have a button for each of its arrows.
@@ -74,6 +75,7 @@ export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
   const hueOf = useMemo(() => stableTermHues(leaderships), [leaderships]);
   const selection = useViewState((state) => state.spacetimeSelection);
   const scroller = useRef<HTMLDivElement>(null);
+  const isAtEnd = useRef(true);
   const body = useRef<HTMLDivElement>(null);
   /** The height in the figure that lies just below the column heads. */
   const [visibleTop, setVisibleTop] = useState(0);
@@ -81,7 +83,8 @@ export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
     setVisibleTop((element.scrollTop - (body.current?.offsetTop ?? 0)) / scale + layout.headHeight);
   const onScroll = ({ currentTarget: element }: UIEvent<HTMLElement>): void => {
     readScroll(element);
-    if (element.scrollHeight - element.scrollTop > 1.2 * element.clientHeight) onScrollBack();
+    isAtEnd.current = element.scrollHeight - element.scrollTop < 1.1 * element.clientHeight;
+    if (!isAtEnd.current) onScrollBack();
   };
   const { x, y } = findFocus(layout, target);
   const lastId = content.steps.at(-1)?.id;
@@ -91,10 +94,15 @@ export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
     if (element === null) return;
     const bodyTop = body.current?.offsetTop ?? 0;
     element.scrollTop = y === undefined ? element.scrollHeight : bodyTop + y * scale - 0.6 * height;
+    isAtEnd.current = y === undefined;
     if (x !== undefined && !services.store.getState().isPlaying)
       element.scrollLeft = clampBetween(x * scale - 0.85 * width, element.scrollLeft, x * scale - 0.15 * width);
     readScroll(element);
-  }, [y, lastId, content.now, pixelsPerMs, width, height, scale]);
+  }, [y, lastId, content.now, pixelsPerMs, scale]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a figure that shows its end keeps it in view when either size changes.
+  useLayoutEffect(() => {
+    if (scroller.current !== null && isAtEnd.current) scroller.current.scrollTop = scroller.current.scrollHeight;
+  }, [layout, height]);
   const figure = { layout, palette: CSS_PALETTE, hueOf };
   const page = Math.floor(visibleTop / OVERSCAN);
   const drawing = useMemo(() => {

@@ -93,6 +93,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   };
   const isBehindPlayhead = useViewState(({ virtualNow }) => until !== undefined && until < virtualNow);
   const showPages = (ends: typeof pageEnds): void => move({ pageEnds: ends, target: undefined });
+  const isExplained = why?.kind === selection?.kind && why?.at === selection?.at;
   const firstAt = content?.steps[0]?.at;
   return (
     <section className="spacetime column gap-0 border-above" aria-label="Message diagram">
@@ -105,51 +106,53 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
         onScale={setPixelsPerMs}
         isNarrow={isNarrow}
       />
-      {content === undefined ? (
-        <p className="spacetime-empty note grow" role="status">
-          {problem !== undefined
-            ? `The diagram could not be drawn: ${problem}`
-            : loaded === undefined
-              ? "Drawing the diagram…"
-              : "There are no steps yet. They appear here after your first write or read."}
-        </p>
-      ) : (
-        <ScrollingFigure
-          content={content}
-          pixelsPerMs={pixelsPerMs}
-          explanation={explanation}
-          target={target}
-          onScrollBack={() => store.getState().isPlaying && until === undefined && showPages([content.now])}
-          earlier={
-            loaded?.hasEarlier && firstAt !== undefined ? (
-              <Button className="spacetime-page" onClick={() => showPages([...pageEnds, firstAt])}>
-                Earlier steps
-              </Button>
-            ) : null
-          }
-          later={
-            isBehindPlayhead ? (
-              <Button className="spacetime-page" onClick={() => showPages(pageEnds.slice(0, -1))}>
-                {pageEnds.length > 1 ? "Later steps" : "Back to the playhead"}
-              </Button>
-            ) : null
-          }
-        />
-      )}
-      {selection === undefined && why === undefined ? null : (
-        <div className="spacetime-details scroll-y flex-none border-above pad-x-3">
-          {selection && <SelectionDetails selection={selection} content={content} />}
-          {why && (
-            <WhyAnswer
-              answer={answer}
-              context={context}
-              onGo={showReason}
-              onClose={() => askWhy(undefined)}
-              onFurther={(before) => askWhy({ ...why, lookback: micros((why.at - before) * LOOKBACK_FACTOR) })}
-            />
-          )}
-        </div>
-      )}
+      <div className="spacetime-parts">
+        {content === undefined ? (
+          <p className="spacetime-empty note grow" role="status">
+            {problem !== undefined
+              ? `The diagram could not be drawn: ${problem}`
+              : loaded === undefined
+                ? "Drawing the diagram…"
+                : "There are no steps yet. They appear here after your first write or read."}
+          </p>
+        ) : (
+          <ScrollingFigure
+            content={content}
+            pixelsPerMs={pixelsPerMs}
+            explanation={explanation}
+            target={target}
+            onScrollBack={() => store.getState().isPlaying && until === undefined && showPages([content.now])}
+            earlier={
+              loaded?.hasEarlier && firstAt !== undefined ? (
+                <Button className="spacetime-page" onClick={() => showPages([...pageEnds, firstAt])}>
+                  Earlier steps
+                </Button>
+              ) : null
+            }
+            later={
+              isBehindPlayhead ? (
+                <Button className="spacetime-page" onClick={() => showPages(pageEnds.slice(0, -1))}>
+                  {pageEnds.length > 1 ? "Later steps" : "Back to the playhead"}
+                </Button>
+              ) : null
+            }
+          />
+        )}
+        {selection === undefined && why === undefined ? null : (
+          <div className="spacetime-details scroll-y flex-none border-above pad-x-3">
+            {selection && !isExplained && <SelectionDetails selection={selection} content={content} />}
+            {why && (
+              <WhyAnswer
+                answer={answer}
+                context={context}
+                onGo={showReason}
+                onClose={() => askWhy(undefined)}
+                onFurther={(before) => askWhy({ ...why, lookback: micros((why.at - before) * LOOKBACK_FACTOR) })}
+              />
+            )}
+          </div>
+        )}
+      </div>
     </section>
   );
 }

@@ -12,13 +12,6 @@ const SPAN_FACTOR = 4;
 /** How far back the window reaches at most. After a longer jump, it begins afresh. */
 const MAX_DURATION = seconds(30);
 
-/** Changes whenever the events up to `end` may have changed. */
-function identifyPast({ runId, extent, preview, sharded, isPlaying }: Frame, end: Micros): string {
-  // A command that is given at the end of a paused run changes its last instant, without starting a branch.
-  const lastSequence = end === extent.end && !isPlaying ? extent.lastSequence : undefined;
-  return JSON.stringify([runId, extent.branch, preview, sharded?.selectedShard, lastSequence]);
-}
-
 /** A message that is in flight where two chronicles meet is in both of them. */
 function mergeMessages(chronicles: readonly Chronicle[]): readonly ChronicleMessage[] {
   const messages = new Map<number, ChronicleMessage>();
@@ -40,10 +33,13 @@ export class ChronicleWindow {
     this.#session = session;
   }
 
-  /** Reaches back from `end` until it has `eventCount` events of the frame's run. Some later events may follow. */
-  async load(frame: Frame, end: Micros, eventCount: number): Promise<ChroniclePart> {
-    const key = identifyPast(frame, end);
-    const to = micros(end + 1);
+  /** Reaches back from `to` until it has `eventCount` events of the frame's run. Some later events may follow. */
+  async load(
+    { runId, extent, preview, sharded, isPlaying }: Frame,
+    to: Micros,
+    eventCount: number,
+  ): Promise<ChroniclePart> {
+    const key = JSON.stringify([runId, extent.branch, preview, sharded?.selectedShard]);
     const cached = key === this.#cached.key ? this.#cached.chronicles : [];
     const chronicles = await this.#extendForwards(
       cached.filter(({ from }) => from < to),
@@ -52,7 +48,7 @@ export class ChronicleWindow {
     let first = chronicles[0] ?? (await this.#queryBefore(to, FIRST_SPAN));
     if (chronicles.length === 0) chronicles.push(first);
     const needsMore = (from: Micros, kept: readonly Chronicle[]): boolean =>
-      to - from < MAX_DURATION && countEvents(kept, end) < eventCount;
+      to - from < MAX_DURATION && countEvents(kept, to) < eventCount;
     while (first.from > 0 && needsMore(first.from, chronicles)) {
       const earlier = await this.#queryBefore(first.from, Math.min(MAX_DURATION, SPAN_FACTOR * (to - first.from)));
       if (earlier.to !== first.from) break;
@@ -64,7 +60,10 @@ export class ChronicleWindow {
       chronicles.shift();
     }
     this.#cached = { key, chronicles };
-    return { ...first, events: chronicles.flatMap(({ events }) => events), messages: mergeMessages(chronicles) };
+    // The last instant is never kept, because a command may yet be given in it.
+    const needsInstant = !isPlaying && chronicles.at(-1)?.to === to;
+    const all = needsInstant ? [...chronicles, await this.#queryBefore(micros(to + 1), 1)] : chronicles;
+    return { ...first, events: all.flatMap(({ events }) => events), messages: mergeMessages(all) };
   }
 
   /** Returns nothing if the gap up to `to` is too large to fill. */

@@ -56,14 +56,14 @@ async function loadItem(
 
 async function loadEverything(
   { store, frames }: AppServices,
-  window: ChronicleWindow,
+  recentEvents: ChronicleWindow,
   { until, showsRoutine, pinned }: DiagramRequest,
   limits: (typeof LIMITS)[keyof typeof LIMITS],
 ): Promise<LoadedSteps | undefined> {
   if (frames.latest === undefined) return undefined;
   const { extent, virtualNow, counters, config, clients } = frames.latest;
   const now = minTime(until ?? virtualNow, virtualNow);
-  const part = await window.load(frames.latest, now, limits.events);
+  const part = await recentEvents.load(frames.latest, now, limits.events);
   // The playhead may stand between two events of one instant.
   const events = part.events.filter(
     ({ id, at }) => at <= now && (id > 0 ? id <= counters.eventsProcessed : -id <= extent.lastSequence),
@@ -84,20 +84,20 @@ async function loadEverything(
 /** `request` must keep its identity between renders. */
 export function useDiagramContent(request: DiagramRequest): RunQueryResult<LoadedDiagram | undefined> {
   const services = useServices();
-  const [window] = useState(() => new ChronicleWindow(services.session));
+  const [recentEvents] = useState(() => new ChronicleWindow(services.session));
   const limits = useViewState(
     ({ isPlaying }) => LIMITS[isPlaying && request.until === undefined ? "playing" : "paused"],
   );
   const query = useCallback(async (): Promise<LoadedDiagram | undefined> => {
     const { itemId, until } = request;
     const loaded = await (itemId === undefined
-      ? loadEverything(services, window, request, limits)
+      ? loadEverything(services, recentEvents, request, limits)
       : loadItem(services, itemId, until, limits.rows));
     const { config } = services.store.getState();
     if (loaded === undefined || config === undefined) return undefined;
     const { selection, hasEarlier, clients = [] } = loaded;
     const content = selection && assembleDiagram(selection, { cluster: config.cluster, clients });
     return { content, hasEarlier, request };
-  }, [services, window, request, limits]);
+  }, [services, recentEvents, request, limits]);
   return useRunQuery(query, { intervalMs: limits.intervalMs, keepsPrevious: true });
 }

@@ -1,5 +1,5 @@
-// Tests the space-time diagram and its "Why?" explanations, including those opened from search results.
-import { screen, within } from "@testing-library/react";
+// Tests the message diagram and its "Why?" explanations, including those opened from search results.
+import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../../src/base/assert.ts";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
@@ -38,43 +38,53 @@ const { explanation } = assertDefined(
 
 async function opened() {
   const app = await renderApp();
-  const { runId, extent } = await app.session.pull();
+  const { runId, extent, counters } = await app.session.pull();
   const chronicle: Chronicle = { runId, branch: extent.branch, ...written };
   app.session.chronicleNow = chronicle;
   app.session.explanationNow = explanation;
-  await app.emit({ virtualNow: millis(2_450), extent: { ...extent, end: millis(2_450) }, isPlaying: false });
+  await app.emit({
+    virtualNow: millis(2_450),
+    extent: { ...extent, end: millis(2_450), lastSequence: 1_000 },
+    counters: { ...counters, eventsProcessed: 1_000 },
+    isPlaying: false,
+  });
   return app;
 }
 
-describe("the space-time diagram", () => {
-  it("marks the listed events that are later than the clock", async () => {
+const ELECTED = /r\d is elected leader in term \d+ with 2 votes/;
+
+describe("the message diagram", () => {
+  it("lists its steps, and none that is later than the playhead", async () => {
     const { user, emit } = await opened();
     await user.keyboard("d");
-    const list = await screen.findByRole("list", { name: "Visible events", hidden: true });
-    expect(list).not.toHaveTextContent("Later than the clock");
-    await emit({ virtualNow: millis(Math.floor(elected.at / 1_000) - 1) });
-    expect(await within(list).findByText("Later than the clock:")).toBeInTheDocument();
+    const list = await screen.findByRole("list", { name: "Steps" });
+    expect(list).toHaveTextContent(ELECTED);
+    await emit({ virtualNow: micros(elected.at - 1) });
+    await waitFor(() => expect(list).not.toHaveTextContent(ELECTED));
+    expect(list).toHaveTextContent(/r\d sends “yes” to r\d/);
   });
 
-  it("opens by key, labels its controls and closes by button", async () => {
+  it("opens by key, moves between its rows by key and closes by button", async () => {
     const { user } = await opened();
     const button = screen.getByRole("button", { name: "View: Cluster" });
     await user.keyboard("d");
-    const diagram = within(await screen.findByRole("region", { name: "Space-time diagram" }));
-    expect(button).toHaveAccessibleName("View: Space-time");
-    expect(diagram.getByRole("slider", { name: "Visible part of the space-time diagram" })).toBeVisible();
+    const diagram = within(await screen.findByRole("region", { name: "Message diagram" }));
+    expect(button).toHaveAccessibleName("View: Messages");
+    const rows = within(await diagram.findByRole("list", { name: "Steps" })).getAllByRole("button");
+    expect(rows.filter(({ tabIndex }) => tabIndex === 0)).toEqual(rows.slice(-1));
+    act(() => rows.at(-1)?.focus());
+    await user.keyboard("{Home}{ArrowDown}");
+    expect(rows[1]).toHaveFocus();
     await user.click(diagram.getByRole("button", { name: "Close the diagram" }));
-    expect(screen.queryByRole("region", { name: "Space-time diagram" })).toBeNull();
+    expect(screen.queryByRole("region", { name: "Message diagram" })).toBeNull();
   });
 
-  it("seeks to a selected event and explains it", async () => {
+  it("moves the playhead to a row and explains it", async () => {
     const { user, session } = await opened();
     await user.keyboard("d");
-    const diagram = within(await screen.findByRole("region", { name: "Space-time diagram" }));
-    await user.click(await diagram.findByRole("button", { name: /r\d is elected leader in term \d+ with 2 votes/ }));
-    await user.click(diagram.getByRole("button", { name: "Jump to event" }));
+    const diagram = within(await screen.findByRole("region", { name: "Message diagram" }));
+    await user.click(await diagram.findByRole("button", { name: ELECTED }));
     expect(session.sought.at(-1)).toEqual({ shard: 0, event: elected.id });
-    expect(diagram.getByRole("button", { name: "Why?" })).toHaveAttribute("data-kind", "main");
     await user.click(diagram.getByRole("button", { name: "Why?" }));
     expect(session.whyAsked).toEqual([{ kind: "event", at: elected.at, event: elected.id }]);
     const why = await diagram.findByRole("region", { name: "Why" });
@@ -82,15 +92,31 @@ describe("the space-time diagram", () => {
       /became leader in term \d+, because r\d voted for it; r\d voted because r\d asked for votes/,
     );
     expect(within(why).getAllByRole("button", { name: /You killed r1/ })[0]).toBeVisible();
+    expect(diagram.getByRole("button", { name: /^2\.000 s: You killed r1/ })).toHaveAttribute("data-cause");
     await user.click(within(why).getByRole("button", { name: "Close" }));
     expect(diagram.queryByRole("region", { name: "Why" })).toBeNull();
+  });
+
+  it("gives a selected heartbeat its own row, as a released link may ask", async () => {
+    const { store } = await opened();
+    const { id, at } = assertDefined(
+      written.events.find(({ trigger }) => trigger.kind === "timer" && trigger.timer === "heartbeat"),
+      "a round of heartbeats",
+    );
+    act(() => {
+      store.getState().openView("both");
+      store.getState().selectInSpacetime({ kind: "event", at, event: id });
+    });
+    expect(
+      await screen.findByRole("button", { current: true, name: /r1 sends “heartbeat” to r2 and r3/ }),
+    ).toBeVisible();
   });
 
   it("says when there is no explanation", async () => {
     const { session, store } = await opened();
     session.explanationNow = undefined;
     store.getState().askWhy({ kind: "message", at: micros(5), flight: 7 });
-    const diagram = within(await screen.findByRole("region", { name: "Space-time diagram" }));
+    const diagram = within(await screen.findByRole("region", { name: "Message diagram" }));
     expect(await diagram.findByText("No cause was found in this run.")).toBeVisible();
   });
 

@@ -64,7 +64,7 @@ export function ExportMenu(props: ExportMenuProps) {
     <ExportContext value={props}>
       <PopupButton kind="quiet" popupKind="menu" popup={FormatMenu}>
         <Download size={16} aria-hidden="true" />
-        Export
+        <span className="spacetime-export">Export</span>
       </PopupButton>
     </ExportContext>
   );
