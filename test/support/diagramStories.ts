@@ -3,7 +3,6 @@ import fc from "fast-check";
 import { assertDefined } from "../../src/base/assert.ts";
 import { type Micros, micros, millis } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
-import { loadWordTable } from "../../src/data/wordVectors/wordTable.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { WrittenChronicle } from "../../src/model/history/chronicleJob.ts";
 import type { ClusterSession, RunInputs } from "../../src/model/protocol/session.ts";
@@ -13,8 +12,6 @@ import { selectItemSteps } from "../../src/view/narration/messageDiagram/itemSel
 import { compileInputs } from "./compileInputs.ts";
 import { InlineHost } from "./inlineHost.ts";
 
-await loadWordTable();
-
 export const STORY_ITEM = "p-043";
 
 export const write = (at: string, priceCents = 14_900, client = "c1") => ({
@@ -23,15 +20,17 @@ export const write = (at: string, priceCents = 14_900, client = "c1") => ({
 });
 export const read = (at: string, client: string, to: string) => ({ at, do: "read", client, id: STORY_ITEM, to });
 
-export function compileStory(cluster: object, actions: readonly object[], rest: object = {}): RunInputs {
+/** The letter embedding needs no word table. */
+const NO_TRAFFIC = { clients: 3, writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0, embedding: "letters" };
+
+export function compileStory(cluster: object, actions: readonly object[], { seed = 47, workload = {} } = {}): RunInputs {
   return compileInputs({
-    seed: 47,
+    seed,
     cluster: { replicas: 3, ...cluster },
     network: { latency: { uniform: ["10ms", "16ms"] } },
-    workload: { clients: 3, writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 },
+    workload: { ...NO_TRAFFIC, ...workload },
     actions,
     until: "20s",
-    ...rest,
   });
 }
 

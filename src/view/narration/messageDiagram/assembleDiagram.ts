@@ -29,8 +29,6 @@ export interface SelectedStep extends Omit<DiagramStep, "caption"> {
 export interface SelectedMessage extends Omit<DiagramArrow, "start" | "end"> {
   readonly start: { readonly at: Micros; readonly event: EventId | undefined };
   readonly end: { readonly at: Micros; readonly event: EventId | undefined };
-  /** The words for the message in a caption, if it has no label. */
-  readonly name?: string;
 }
 
 export interface DiagramSelection {
@@ -109,8 +107,8 @@ function addStatusChanges(
   });
 }
 
-function nameMessage({ label, name }: SelectedMessage): string {
-  return name ?? `“${label}”`;
+function nameMessage({ label }: SelectedMessage): string {
+  return label === "" ? "a reply" : `“${label}”`;
 }
 
 function nameObjects(addresses: readonly Address[]): string {
@@ -197,7 +195,7 @@ export function assembleDiagram(selection: DiagramSelection, options: ColumnOpti
       const caption = withNamesAsOf(at, () => [writeCaption(step, received, sent), ...describeLosses(lost)].join(" "));
       return { ...fields, caption };
     }),
-    arrows: messages.map(({ name: _, ...message }) => ({
+    arrows: messages.map((message) => ({
       ...message,
       start: findEnd(message.start, message.from),
       end: findEnd(message.end, message.to),

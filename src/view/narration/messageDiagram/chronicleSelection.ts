@@ -37,6 +37,9 @@ export interface ChronicleOptions {
   readonly context: NarrationContext;
 }
 
+/** With more messages in flight than this, their arrows would hide the rest, so they are faint. */
+const MAX_PROMINENT_FLIGHTS = 24;
+
 type Fact = ClusterEvent["fact"];
 
 const OUTCOMES: Partial<Record<Fact["kind"], Outcome>> = {
@@ -151,6 +154,14 @@ export function toSelectedMessage(message: ChronicleMessage, hasArrived: boolean
   };
 }
 
+/** A periodic message is faint, unless it announces a decision or has an effect. */
+function describePeriodic({ shape }: ChronicleMessage, sender?: TracedEvent, receiver?: TracedEvent): Partial<SelectedMessage> {
+  const decision = sender?.facts.map(labelDecision).findLast(Boolean);
+  if (decision !== undefined) return { label: decision };
+  if (receiver !== undefined && (receiver.logMarks.length > 0 || receiver.status !== undefined)) return {};
+  return shape === "accepted" || shape === "pingReply" ? { isMinor: true, label: "" } : { isMinor: true };
+}
+
 type Row = { readonly event: TracedEvent; readonly routine?: string };
 
 /** Heartbeats get a band only where no drawn message is in flight, so that they do not interrupt a story. */
@@ -194,7 +205,16 @@ export function selectChronicleSteps(
   const earlier =
     rows.length < allRows.length ? events.slice(0, events.indexOf(assertDefined(rows[0], "a row").event)) : [];
   const from = earlier.at(-1)?.at ?? part.from;
-  const earlierIds = new Set<EventId | undefined>(earlier.map(({ id }) => id));
+  // A message that only passes through the diagram has no arrow.
+  const rowIds = new Set<EventId | undefined>(rows.map(({ event }) => event.id));
+  const drawn = messages
+    .filter(({ id, sentIn, arrivedIn }) => shown.messages.has(id) && (rowIds.has(sentIn) || rowIds.has(arrivedIn)))
+    .map((message) => {
+      const [sender, receiver] = [eventById.get(message.sentIn), eventById.get(message.arrivedIn)];
+      const selected = toSelectedMessage(message, receiver !== undefined, now);
+      return periodic.has(message.id) ? { ...selected, ...describePeriodic(message, sender, receiver) } : selected;
+    });
+  const isCrowded = drawn.filter(({ fate }) => fate === "inFlight").length > MAX_PROMINENT_FLIGHTS;
   const initialMarks = part.initialStates.flatMap(({ replicaId, replicaState }) => {
     const state =
       earlier.findLast((event) => event.actor === replicaId && event.replicaState)?.replicaState ?? replicaState;
@@ -208,21 +228,7 @@ export function selectChronicleSteps(
       const sentences = [`Routine messages: ${text}.`];
       return { id, at, actor: undefined, status, marks: [], band: { text, isRoutine: true }, sentences };
     }),
-    messages: messages
-      .filter(
-        ({ id, arrivedIn, lost }) => shown.messages.has(id) && !earlierIds.has(arrivedIn) && (lost?.at ?? from) >= from,
-      )
-      .map((message) => {
-        const selected = toSelectedMessage(message, eventById.has(message.arrivedIn), now);
-        if (!periodic.has(message.id)) return selected;
-        // A periodic message is labelled with its effect, if it has one.
-        const [sender, receiver] = [eventById.get(message.sentIn), eventById.get(message.arrivedIn)];
-        const decision = sender?.facts.map(labelDecision).findLast(Boolean);
-        if (decision !== undefined) return { ...selected, label: decision };
-        if (receiver !== undefined && (receiver.logMarks.length > 0 || receiver.status !== undefined)) return selected;
-        const isReply = message.shape === "accepted" || message.shape === "pingReply";
-        return { ...selected, isMinor: true, ...(isReply && { label: "", name: "a reply" }) };
-      }),
+    messages: drawn.map((message) => (isCrowded && message.fate === "inFlight" ? { ...message, isMinor: true } : message)),
     now,
   };
 }

@@ -2,7 +2,7 @@
  * Draws a laid-out message diagram as SVG groups. Every colour is an attribute, so the same markup works in the page
  * and in a file.
  */
-import { line } from "d3";
+import { curveCatmullRom, curveLinear, line } from "d3";
 import type { ReactNode } from "react";
 import { formatClock, formatDuration } from "../../../../base/formatTime.ts";
 import { type Address, isReplica } from "../../../../base/ids.ts";
@@ -37,10 +37,16 @@ export interface FigureProps {
 
 type Colours = Omit<FigureProps, "layout">;
 
-export const formatPath: (points: readonly Point[]) => string | null = line<Point>()
-  .x(({ x }) => x)
-  .y(({ y }) => y)
-  .digits(1);
+/** A route with more corners than this is a sampled curve. */
+const MAX_CORNERS = 4;
+
+export function formatPath(points: readonly Point[], isSmooth: boolean = points.length > MAX_CORNERS): string {
+  const draw = line<Point>(
+    ({ x }) => x,
+    ({ y }) => y,
+  );
+  return draw.digits(1).curve(isSmooth ? curveCatmullRom : curveLinear)(points) ?? "";
+}
 
 interface TextProps extends Point {
   readonly colour: string;
@@ -117,7 +123,7 @@ function Lifeline({ part: { x, top, bottom, member }, palette, hueOf }: Colours 
 function Wall({ wall: { x, top, bottom }, palette }: { readonly wall: VerticalLine; readonly palette: Palette }) {
   const corners = Math.floor((bottom - top) / 6) + 1;
   const points = Array.from({ length: corners }, (_, index) => ({ x: x + (index % 2 ? 3 : -3), y: top + 6 * index }));
-  return <path d={formatPath(points) ?? ""} stroke={palette.lineStrong} strokeWidth={1.5} />;
+  return <path d={formatPath(points, false)} stroke={palette.lineStrong} strokeWidth={1.5} />;
 }
 
 function chooseMarkColours(tone: MarkTone, hue: number, palette: Palette): readonly (string | undefined)[] {
@@ -187,7 +193,7 @@ function Arrow({ placed: { arrow, points }, ...colours }: Colours & { readonly p
   const colour = chooseArrowColour(arrow, isMinor, colours);
   return (
     <g stroke={colour} strokeWidth={isMinor ? 1 : 1.8} strokeLinejoin="round" data-message={arrow.id}>
-      <path d={formatPath(points) ?? ""} strokeDasharray={fate === "inFlight" ? "6 3" : undefined} />
+      <path d={formatPath(points)} strokeDasharray={fate === "inFlight" ? "6 3" : undefined} />
       <path
         d={ARROW_TIPS[fate]}
         transform={`matrix(${[x, y, -y, x, tip.x, tip.y].map((value) => value.toFixed(2)).join(" ")})`}

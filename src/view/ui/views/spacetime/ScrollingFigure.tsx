@@ -42,7 +42,7 @@ function ArrowTargets({ layout, explanation }: { layout: DiagramLayout; explanat
     <path
       key={arrow.id}
       className="spacetime-arrow"
-      d={formatPath(points) ?? ""}
+      d={formatPath(points)}
       data-cause={causes.has(arrow.id) ? "" : undefined}
       data-selected={
         arrow.id === hoveredId || (selection?.kind === "message" && arrow.id === selection.flight) || undefined
