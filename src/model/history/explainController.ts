@@ -24,7 +24,7 @@ import { type ExplanationStep, factStep } from "./explainSilence.ts";
 type Steps = readonly ExplanationStep[];
 
 export function controllerConfigOf(history: ChronicleIndex): ControllerConfig {
-  return assertDefined(history.chronicle.controller, "a chronicle with a controller").config;
+  return assertDefined(history.chronicle.controller, "a chronicle with a controller");
 }
 
 export function statementStep(

@@ -119,12 +119,12 @@ describe("a chronicle", () => {
 
   it("shows messages that were under way when it begins, and replicas that were down", () => {
     const inputs = inputsOf([{ at: seconds(2), command: { kind: "crash", replicaId: r1 } }]);
-    const { messages, initialStates } = recordChronicle(new Timeline(inputs, dataset), {
+    const { messages, initialStatus } = recordChronicle(new Timeline(inputs, dataset), {
       from: micros(seconds(2) + 1),
       to: seconds(3),
       limit: LIMIT,
     });
-    expect(initialStates.map(({ alive }) => alive)).toEqual([false, true, true]);
+    expect(initialStatus.members.map(({ state }) => state)).toEqual(["down", "up", "up"]);
     expect(messages.some(({ sentAt, arrivedIn }) => sentAt <= seconds(2) && arrivedIn !== undefined)).toBe(true);
     const unheard = messages.filter(({ lost }) => lost?.reason === "down");
     expect(unheard.length).toBeGreaterThan(0);

@@ -1,12 +1,6 @@
 /** What chronicles and explanations say in addition about a cluster with a controller. */
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
-import type { ControllerConfig, ControllerStatus } from "./controller.ts";
-
-export interface InitialControllerState {
-  readonly status: ControllerStatus;
-  readonly config: ControllerConfig;
-}
 
 /** Why a leader wants a follower out of the in-sync set. `surplus`: the mode asks for fewer replicas. */
 export type RemovalReason = "down" | "leaving" | "lagging" | "surplus";

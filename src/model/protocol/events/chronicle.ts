@@ -2,7 +2,8 @@
 import type { Address, LogIndex, ReplicaId, Term } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Command, SelectorCommand } from "../commands.ts";
-import type { ControllerStatement, InitialControllerState, InSyncRequest } from "../controller/controllerChronicle.ts";
+import type { ControllerConfig } from "../controller/controller.ts";
+import type { ControllerStatement, InSyncRequest } from "../controller/controllerChronicle.ts";
 import type { Version } from "../item.ts";
 import type { HeldVersion } from "../leaderless/leaderless.ts";
 import type { LeaderlessClaim, LeaderlessEffects } from "../leaderless/leaderlessChronicle.ts";
@@ -91,8 +92,6 @@ export interface ChronicleMessage {
 
 export interface InitialReplicaState {
   readonly replicaId: ReplicaId;
-  readonly alive: boolean;
-  readonly paused: boolean;
   readonly replicaState: ReplicaStateAfterEvent | undefined;
   /** True for a replica that had already been removed permanently. */
   readonly hasLeft?: true;
@@ -111,7 +110,7 @@ export interface Chronicle {
   readonly initialStates: readonly InitialReplicaState[];
   readonly initialStatus: ClusterStatus;
   /** Absent if the cluster has no controller. */
-  readonly controller?: InitialControllerState | undefined;
+  readonly controller?: ControllerConfig | undefined;
   readonly events: readonly ChronicleEvent[];
   /** Messages that were under way in the span, in order of id. */
   readonly messages: readonly ChronicleMessage[];

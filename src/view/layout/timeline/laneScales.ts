@@ -12,7 +12,7 @@ export interface IndexedReplicaValue {
 const samplesByTime = bisector((sample: { readonly at: number }) => sample.at);
 
 /** Index of the last sample at or before the time `at`, in virtual microseconds; -1 when there is none. */
-export function lastIndexAt(list: readonly { readonly at: number }[], at: number): number {
+function lastIndexAt(list: readonly { readonly at: number }[], at: number): number {
   return samplesByTime.right(list, at) - 1;
 }
 

@@ -14,12 +14,11 @@ import type {
 } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { ClusterStatus } from "../../../model/protocol/steps/clusterStatus.ts";
-import { labelDecision } from "../../layout/controller/decisionLabels.ts";
 import type { DiagramMark } from "../../layout/messageDiagram/diagramContent.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { describeEvent, type NarrationContext } from "../events/eventText.ts";
 import type { DiagramSelection, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
-import { labelMessage } from "./messageLabels.ts";
+import { labelDecision, labelMessage } from "./messageLabels.ts";
 import { OUTCOME_MARKS, type Outcome } from "./outcomeMarks.ts";
 import { describeRoutine, type EventsAndMessages, findPeriodicMessages, selectNotable } from "./routineFolding.ts";
 import { describeTrigger } from "./triggerText.ts";
@@ -143,7 +142,7 @@ function describeLog({ actor, replicaState }: ChronicleEvent): string {
 }
 
 /** `hasArrived` is false if the event of the arrival is still to come. */
-export function toSelectedMessage(message: ChronicleMessage, hasArrived: boolean, now: Micros): SelectedMessage {
+function toSelectedMessage(message: ChronicleMessage, hasArrived: boolean, now: Micros): SelectedMessage {
   const { id, from, to, term, sentAt, sentIn, arrivesAt, arrivedIn, lost } = message;
   const isLost = lost !== undefined && lost.at <= now;
   return {
@@ -155,7 +154,11 @@ export function toSelectedMessage(message: ChronicleMessage, hasArrived: boolean
 }
 
 /** A periodic message is faint, unless it announces a decision or has an effect. */
-function describePeriodic({ shape }: ChronicleMessage, sender?: TracedEvent, receiver?: TracedEvent): Partial<SelectedMessage> {
+function describePeriodic(
+  { shape }: ChronicleMessage,
+  sender?: TracedEvent,
+  receiver?: TracedEvent,
+): Partial<SelectedMessage> {
   const decision = sender?.facts.map(labelDecision).findLast(Boolean);
   if (decision !== undefined) return { label: decision };
   if (receiver !== undefined && (receiver.logMarks.length > 0 || receiver.status !== undefined)) return {};
@@ -228,7 +231,9 @@ export function selectChronicleSteps(
       const sentences = [`Routine messages: ${text}.`];
       return { id, at, actor: undefined, status, marks: [], band: { text, isRoutine: true }, sentences };
     }),
-    messages: drawn.map((message) => (isCrowded && message.fate === "inFlight" ? { ...message, isMinor: true } : message)),
+    messages: drawn.map((message) =>
+      isCrowded && message.fate === "inFlight" ? { ...message, isMinor: true } : message,
+    ),
     now,
   };
 }

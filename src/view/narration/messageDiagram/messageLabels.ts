@@ -1,6 +1,7 @@
 /** The few words on the arrow of any message. */
 import { plural } from "../../../base/formatText.ts";
 import type { ChronicleMessage } from "../../../model/protocol/events/chronicle.ts";
+import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { ClientAnswer } from "../../../model/protocol/network/messages.ts";
 import { displayName } from "../../names/shownNames.ts";
 
@@ -79,5 +80,21 @@ export function labelMessage({ content }: Pick<ChronicleMessage, "content">): st
       return "differences";
     case "sendVersions":
       return `send ${plural(content.items ?? 0, "item")}`;
+  }
+}
+
+/** Undefined for an event that is no decision of the controller. */
+export function labelDecision({ fact }: ClusterEvent): string | undefined {
+  switch (fact.kind) {
+    case "leaderAppointed":
+      return `appoints ${displayName(fact.leader)}`;
+    case "inSyncChanged":
+      return `in sync: ${fact.inSync.map(displayName).join(" ") || "none"}`;
+    case "declaredDown":
+      return `${displayName(fact.replicaId)} down`;
+    case "declaredUp":
+      return `${displayName(fact.replicaId)} up`;
+    default:
+      return undefined;
   }
 }

@@ -3,8 +3,7 @@ import { isClient } from "../../../base/ids.ts";
 import { type Micros, timeBetween } from "../../../base/units.ts";
 import type { ChronicleMessage } from "../../../model/protocol/events/chronicle.ts";
 import type { MessageShape } from "../../../model/protocol/network/messages.ts";
-import { labelDecision } from "../../layout/controller/decisionLabels.ts";
-import { labelMessage } from "./messageLabels.ts";
+import { labelDecision, labelMessage } from "./messageLabels.ts";
 import { createCauseLookup, type RunPart } from "./routineFolding.ts";
 
 type Messages = readonly ChronicleMessage[];
