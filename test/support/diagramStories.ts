@@ -3,6 +3,8 @@ import fc from "fast-check";
 import { assertDefined } from "../../src/base/assert.ts";
 import { type Micros, micros, millis } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
+import table from "../../src/data/wordVectors/table.json" with { type: "json" };
+import { setWordTable } from "../../src/data/wordVectors/wordTable.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { WrittenChronicle } from "../../src/model/history/chronicleJob.ts";
 import type { ClusterSession, RunInputs } from "../../src/model/protocol/session.ts";
@@ -12,6 +14,8 @@ import { selectItemSteps } from "../../src/view/narration/messageDiagram/itemSel
 import { compileInputs } from "./compileInputs.ts";
 import { InlineHost } from "./inlineHost.ts";
 
+setWordTable(table);
+
 export const STORY_ITEM = "p-043";
 
 export const write = (at: string, priceCents = 14_900, client = "c1") => ({
@@ -20,10 +24,13 @@ export const write = (at: string, priceCents = 14_900, client = "c1") => ({
 });
 export const read = (at: string, client: string, to: string) => ({ at, do: "read", client, id: STORY_ITEM, to });
 
-/** The letter embedding needs no word table. */
-const NO_TRAFFIC = { clients: 3, writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0, embedding: "letters" };
+const NO_TRAFFIC = { clients: 3, writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
 
-export function compileStory(cluster: object, actions: readonly object[], { seed = 47, workload = {} } = {}): RunInputs {
+export function compileStory(
+  cluster: object,
+  actions: readonly object[],
+  { seed = 47, workload = {} } = {},
+): RunInputs {
   return compileInputs({
     seed,
     cluster: { replicas: 3, ...cluster },

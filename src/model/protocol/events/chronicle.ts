@@ -1,4 +1,4 @@
-/** A chronicle: a span of a run, event by event, for the space-time diagram and for answers to "why?". */
+/** A chronicle: a span of a run, event by event, for the message diagram and for answers to "why?". */
 import type { Address, LogIndex, ReplicaId, Term } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Command, SelectorCommand } from "../commands.ts";
