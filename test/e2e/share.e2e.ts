@@ -289,28 +289,22 @@ test("the stage exports as SVG and PNG", async ({ still: page }) => {
   expect(pictures.PNG?.length).toBeGreaterThan(20_000);
 });
 
-test("the space-time diagram is saved as a picture, and the run as a log for ShiViz", async ({ still: page }) => {
+test("the diagram of everything is saved as a picture, and the run as a log for ShiViz", async ({ still: page }) => {
   await page.keyboard.press("d");
-  const diagram = page.getByRole("region", { name: "Space-time diagram" });
-  await expect(diagram.getByRole("slider", { name: "Visible part of the space-time diagram" })).toHaveAttribute(
-    "aria-valuetext",
-    /from \d+\.\d+ s to \d+\.\d+ s/,
-  );
-  await diagram.getByRole("button", { name: "Export" }).click();
+  const diagram = page.getByRole("region", { name: "Message diagram" });
+  await expect(diagram.getByRole("list", { name: "Steps" })).toBeAttached();
   const saved = async (name: string) => {
-    const [file] = await Promise.all([
-      page.waitForEvent("download"),
-      diagram.getByRole("button", { name, exact: true }).click(),
-    ]);
+    await diagram.getByRole("button", { name: "Export" }).click();
+    const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("menuitem", { name }).click()]);
     return { name: file.suggestedFilename(), content: readFileSync(await file.path()) };
   };
-  const svg = await saved("SVG");
-  expect(svg.name).toMatch(/^replicascope-space-time-.*\.svg$/);
+  const svg = await saved("Figure (SVG)");
+  expect(svg.name).toMatch(/^replicascope-messages-.*\.svg$/);
   expect(svg.content.toString()).toMatch(/^<svg[\s\S]*>r1<\/text>[\s\S]*<\/svg>\s*$/);
   expect(svg.content.toString()).toMatch(
     /Quorum, W = 2 and R = 2 of 3; R is unused, reads: any replica, at [\d.]+ s<\/text>/,
   );
-  const png = await saved("PNG");
+  const png = await saved("Figure (PNG)");
   expect(png.content.subarray(1, 4).toString()).toBe("PNG");
   const log = await saved("ShiViz log");
   expect(log.content.toString()).toMatch(/^r\d \{"r\d":1\}\n0\.\d+ s /);

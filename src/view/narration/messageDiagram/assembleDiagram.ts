@@ -73,12 +73,16 @@ const ROLE_NAMES = {
   follower: "follower",
 } as const;
 
-/** A box for the actor's new role or term. */
-function markRole({ actor, status }: SelectedStep, before: ClusterStatus): readonly DiagramMark[] {
+/** A box for the actor's new role, or for a term other than the last one that its line has shown. */
+function markRole(
+  { actor, status }: SelectedStep,
+  before: ClusterStatus,
+  shownTerm: number | undefined,
+): readonly DiagramMark[] {
   const [previous, member] = [findMember(before, actor), findMember(status, actor)];
   if (member === undefined || member.role === "peer" || member.role === "controller") return [];
   const { address, role, term } = member;
-  if (previous?.role === role && previous.term === term) return [];
+  if (previous?.role === role && shownTerm === term) return [];
   if (previous?.role === role && role === "follower") return [{ address, text: `term ${term}`, tone: "term" }];
   return [
     { address, text: ROLE_NAMES[role], tone: "term", note: role === "preCandidate" ? undefined : `term ${term}` },
@@ -90,9 +94,14 @@ function addStatusChanges(
   { initial, steps }: DiagramSelection,
   addresses: readonly Address[],
 ): readonly SelectedStep[] {
+  const shownTerms = new Map<Address | undefined, number | undefined>(
+    initial.status.members.map(({ address, term }) => [address, term]),
+  );
   return steps.flatMap((step, index): readonly SelectedStep[] => {
     const before = (steps[index - 1] ?? initial).status;
-    if (step.status === before) return [step];
+    const marked = { ...step, marks: [...markRole(step, before, shownTerms.get(step.actor)), ...step.marks] };
+    shownTerms.set(step.actor, findMember(step.status, step.actor)?.term);
+    if (step.status === before) return [marked];
     // The step itself explains its actor's role, and a fault's band explains the fault.
     const members = step.status.members.map((member) => {
       const previous = findMember(before, member.address);
@@ -100,7 +109,6 @@ function addStatusChanges(
     });
     const status = { ...step.status, members };
     const text = step.band?.isRoutine === false ? "" : describeStatusChange(before, status, addresses);
-    const marked = { ...step, marks: [...markRole(step, before), ...step.marks] };
     const band = { text, isRoutine: false };
     const change = { id: undefined, at: step.at, actor: undefined, band, marks: [], sentences: [text], status };
     return text === "" ? [marked] : [change, marked];

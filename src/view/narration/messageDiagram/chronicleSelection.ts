@@ -19,7 +19,7 @@ import { displayName } from "../../names/shownNames.ts";
 import { describeEvent, type NarrationContext } from "../events/eventText.ts";
 import type { DiagramSelection, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
 import { labelDecision, labelMessage } from "./messageLabels.ts";
-import { OUTCOME_MARKS, type Outcome } from "./outcomeMarks.ts";
+import { OUTCOME_MARKS, type Outcome, REJECTIONS } from "./outcomeMarks.ts";
 import { describeRoutine, type EventsAndMessages, findPeriodicMessages, selectNotable } from "./routineFolding.ts";
 import { describeTrigger } from "./triggerText.ts";
 
@@ -66,7 +66,7 @@ function noteFact(event: ClusterEvent): string | undefined {
     case "letterKept":
       return `keeps a hint for ${displayName(fact.for)}`;
     case "declaredDown":
-      return `declares ${displayName(fact.replicaId)} down`;
+      return `${displayName(fact.replicaId)} ${fact.cause === "silence" ? "has missed its pings" : "has disconnected"}`;
     default:
       return labelDecision(event);
   }
@@ -107,7 +107,12 @@ function traceEvents({ initialStates, initialStatus, events }: ChroniclePart): r
   });
 }
 
-function describeStep(event: TracedEvent, sent: readonly ChronicleMessage[], context: NarrationContext): SelectedStep {
+function describeStep(
+  event: TracedEvent,
+  received: ChronicleMessage | undefined,
+  sent: readonly ChronicleMessage[],
+  context: NarrationContext,
+): SelectedStep {
   const { id, at, actor, trigger, facts, statusAfter: status, logMarks, leaderlessEffects } = event;
   const sentences = facts.map((fact) => `${describeEvent(fact, context)}.`);
   if (trigger.kind === "command" || actor === undefined) {
@@ -122,13 +127,19 @@ function describeStep(event: TracedEvent, sent: readonly ChronicleMessage[], con
     content.kind === "writeRequest" || content.kind === "readRequest" ? { id: content.requestId, hasEnded: false } : [],
   );
   const storedCount = new Set(leaderlessEffects?.changed.map((change) => change.id)).size;
-  const marks: DiagramMark[] = [...logMarks];
+  const hasWon = facts.some(({ fact }) => fact.kind === "becameLeader");
+  const marks: DiagramMark[] = logMarks.map((mark) =>
+    hasWon && mark.tone === "logged" ? { ...mark, note: "no-op" } : mark,
+  );
   if (storedCount > 0)
     marks.push({ address: actor, text: plural(storedCount, "item"), tone: "plain", note: "changed" });
   for (const { text, tone, note } of endings.slice(0, 1).map(({ outcome }) => OUTCOME_MARKS[outcome]))
     marks.push({ address: actor, text, tone, note });
   const isTimeout = trigger.kind === "timer" && trigger.timer === "election";
   const notes = [...(isTimeout ? ["timed out"] : []), ...facts.flatMap((fact) => noteFact(fact) ?? [])];
+  const rejection = sent.find(({ content }) => content.kind === "appendReply" && !content.success);
+  if (rejection !== undefined && received !== undefined)
+    notes.push(REJECTIONS[rejection.term === received.term ? "logMismatch" : "oldTerm"].note);
   const needsTrigger = trigger.kind !== "message" && (isTimeout || facts.length + sent.length === 0);
   if (needsTrigger) sentences.unshift(`${describeTrigger(event, undefined, context)}.`);
   if (logMarks.length > 0) sentences.push(describeLog(event));
@@ -200,6 +211,7 @@ export function selectChronicleSteps(
   const eventById = new Map<EventId | undefined, TracedEvent>(events.map((event) => [event.id, event]));
   const messages = part.messages.filter(({ sentIn, sentAt }) => eventById.has(sentIn) || sentAt < part.from);
   const sentByEvent = group(messages, ({ sentIn }) => sentIn);
+  const receivedByEvent = new Map(messages.map((message) => [message.arrivedIn, message]));
   const periodic = findPeriodicMessages({ events, messages });
   const changed = new Set(events.filter(({ logMarks }) => logMarks.length > 0).map(({ id }) => id));
   const shown = selectNotable({ events, messages }, showsRoutine ? new Set() : periodic, changed, pinned);
@@ -227,7 +239,7 @@ export function selectChronicleSteps(
     initial: { at: from, status: earlier.at(-1)?.statusAfter ?? part.initialStatus, marks: initialMarks },
     steps: rows.map(({ event, routine: text }): SelectedStep => {
       const { id, at, statusAfter: status } = event;
-      if (text === undefined) return describeStep(event, sentByEvent.get(id) ?? [], context);
+      if (text === undefined) return describeStep(event, receivedByEvent.get(id), sentByEvent.get(id) ?? [], context);
       const sentences = [`Routine messages: ${text}.`];
       return { id, at, actor: undefined, status, marks: [], band: { text, isRoutine: true }, sentences };
     }),

@@ -17,16 +17,11 @@ import { includesVersion, listWrites, narrateRead } from "../following/captionPh
 import { describeCopy } from "../following/copyText.ts";
 import { formatAnswer, formatMessageLabel, formatVersion, nameVersion } from "../following/versionText.ts";
 import type { DiagramSelection, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
-import { OUTCOME_MARKS } from "./outcomeMarks.ts";
+import { OUTCOME_MARKS, REJECTIONS } from "./outcomeMarks.ts";
 
 type Copy = RecordedItemStep["copies"][number];
 
 const NO_COPY: HeldCopy = { applied: [], logged: [], hints: [], isStopped: false };
-
-const REJECTIONS = {
-  oldTerm: { note: "rejected: old\u00a0term", sentence: "rejects the entries, because they come from an older term" },
-  logMismatch: { note: "rejected: logs\u00a0differ", sentence: "rejects the entries, because its log does not match" },
-} as const;
 
 function labelMessage(message: ItemMessage): string {
   const label = formatMessageLabel(message).replace("✓ ", "");

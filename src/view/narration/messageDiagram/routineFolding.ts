@@ -96,7 +96,7 @@ export function selectNotable(
   return { events: shownEvents, messages: shownMessages };
 }
 
-/** For example "12 heartbeats from r1 (6 to r3 lost)". Empty if there are only replies. */
+/** For example "12 heartbeats from r1 (6 lost on the way to r3)". Empty if there are only replies. */
 export function describeRoutine(messages: readonly ChronicleMessage[], now: number): string {
   const parts = Object.entries(ROUTINE_NAMES).flatMap(([shape, noun]) => {
     const sent = messages.filter((message) => (message.shape === "entries" ? "heartbeat" : message.shape) === shape);
@@ -107,7 +107,7 @@ export function describeRoutine(messages: readonly ChronicleMessage[], now: numb
     const source = shape === "heartbeat" ? ` from ${list(sent.map(({ from }) => from))}` : "";
     const route =
       shape === "ping" ? `from ${list(lost.map(({ from }) => from))}` : `to ${list(lost.map(({ to }) => to))}`;
-    return `${plural(sent.length, noun)}${source}${lost.length === 0 ? "" : ` (${lost.length} ${route} lost)`}`;
+    return `${plural(sent.length, noun)}${source}${lost.length === 0 ? "" : ` (${lost.length} lost on the way ${route})`}`;
   });
   return parts.join(", ");
 }

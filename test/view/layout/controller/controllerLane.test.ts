@@ -33,7 +33,7 @@ it("attributes no message to another sender's event, not even a killed replica's
 
 it("draws and labels decisions, but not routine pings", () => {
   const rows = drawChronicle(chronicle, inputs, 10_000).steps.filter(({ actor }) => actor === CONTROLLER);
-  expect(rows.map(({ note }) => note)).toEqual(["declares r1 down, appoints r2", "in sync: r2"]);
+  expect(rows.map(({ note }) => note)).toEqual(["r1 has missed its pings, appoints r2", "in sync: r2"]);
 });
 
 it("draws the controller's outages, wherever the chronicle begins", () => {

@@ -156,6 +156,8 @@ describe("the figure of a story", () => {
     const item = await draw(3_600);
     expect(listBands(item)[0]).toBe("A partition separates c1 and r1 from r2 and r3.");
     expect(listMarks(item)).toContain("r1 €199 lost €149 is lost");
+    // r3 learned of the new term between two steps.
+    expect(listMarks(item)).toContain("r3 term 3 term");
   });
 
   it("leaves an operation open, and its message in flight, until they end", async () => {
@@ -171,13 +173,14 @@ describe("the figure of a story", () => {
       "a refusal",
     );
     expect(everything.steps[refusal.start.step ?? -1]?.note).toBe("r3's log is behind");
+    expect(everything.steps.map(({ note }) => note)).toContain("rejected: logs\u00a0differ");
   });
 
   it("folds a long run of heartbeats, and the lost ones, into one row", async () => {
     const { everything, chronicle } = await drawStory(STORIES.refusedVote, millis(9_000));
     expect(chronicle.events.length).toBeGreaterThan(400);
     expect(everything.steps.length).toBeLessThan(50);
-    expect(listBands(everything).at(-1)).toMatch(/^\d{3} heartbeats from r2 \(\d{3} to r1 lost\)$/);
+    expect(listBands(everything).at(-1)).toMatch(/^\d{3} heartbeats from r2 \(\d{3} lost on the way to r1\)$/);
   });
 
   it("has a bounded number of rows, and begins with the state before the first", async () => {

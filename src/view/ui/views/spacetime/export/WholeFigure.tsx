@@ -18,6 +18,8 @@ function describeSymbols({ rows, lifelines, bars, walls, arrows }: DiagramLayout
     rows.some(({ marks }) => marks.some(({ tone }) => tone === "logged")) && "Dashed box: logged, but not applied yet.",
     members.some(({ role }) => role === "leader") && "Thick line: leader.",
     members.some(({ state }) => state !== "up") && "Broken line: down or paused.",
+    members.some(({ term }) => term > 1) && "Colour: term.",
+    arrows.some(({ arrow }) => arrow.isMinor) && "Grey arrow: a less important message.",
     walls.length > 0 && "Zigzag: partition.",
     fates.has("lost") && "Cross: lost message.",
     fates.has("inFlight") && "Dashed arrow: still in flight.",
