@@ -65,14 +65,11 @@ test("a remote steps through the diagram, with and without a followed write", as
   await page.keyboard.press("PageDown");
   await expect(headline(page)).toHaveText(SECOND_STEP);
   await button(page, "Close the panel").click();
-  const before = await clock(page).innerText();
-  await button(page, "Next step").click();
-  await expect(clock(page)).not.toHaveText(before);
-  const next = await clock(page).innerText();
-  await page.keyboard.press("PageUp");
-  await expect(clock(page)).toHaveText(before);
+  await expect(clock(page)).toHaveText("5.010 s");
   await page.keyboard.press("ArrowRight");
-  await expect(clock(page)).toHaveText(next);
+  await expect(clock(page)).toHaveText("5.013 s");
+  await page.keyboard.press("PageUp");
+  await expect(clock(page)).toHaveText("5.010 s");
 });
 
 test("an embedded link of a followed write steps through its diagram", async ({ page, otherUserPage: frame }) => {

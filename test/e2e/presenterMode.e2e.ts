@@ -196,9 +196,14 @@ test("without a lesson each press goes to the next key event, and Escape restore
   await page.keyboard.press("f");
   await expect(page.locator("[data-projector]")).toBeVisible();
   await expect(diagram).toBeInViewport({ ratio: 0.9 });
+  await page.keyboard.press("Escape");
+  await expect(show(page)).toHaveCount(0);
+  await expect(diagram).toBeVisible();
 
   // With the diagram open, a press would go to its next step instead.
   await page.keyboard.press("d");
+  await page.keyboard.press("f");
+  await expect(page.locator("[data-projector]")).toBeVisible();
   await page.keyboard.press("k");
   await expect(headline(page)).toContainText(/r\d is down/);
   await page.keyboard.press("PageDown");
@@ -214,7 +219,6 @@ test("without a lesson each press goes to the next key event, and Escape restore
   // Presses that come faster than the run is computed all count.
   for (const key of ["ArrowDown", "PageDown"]) await page.keyboard.press(key);
   await expect(clock(page)).toHaveText(elected);
-  await page.keyboard.press("d");
 
   // Presentation remotes send F5 to start a slide show.
   const isPrevented = () =>
@@ -222,7 +226,6 @@ test("without a lesson each press goes to the next key event, and Escape restore
   expect(await isPrevented()).toBe(true);
   await page.keyboard.press("Escape");
   await expect(show(page)).toHaveCount(0);
-  await expect(diagram).toBeVisible();
   expect(await isPrevented()).toBe(false);
 });
 

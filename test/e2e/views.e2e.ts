@@ -226,7 +226,7 @@ test("a link and a reload keep the product, and the views below", { tag: "@long"
   await openPaused(page, "./?view=spacetime");
   await expectView(page, "spacetime");
   await viewSwitcher(page).press("Enter");
-  await expect(viewEntry(page, "Messages")).toBeChecked();
+  await expect(viewEntry(page, "Message diagram")).toBeChecked();
   await expectAccessible(page, "the list of views", { within: "[role=menu]" });
   await viewEntry(page, "History").press("Enter");
   const product = (within: Page) => within.getByRole("combobox", { name: "Product" });
