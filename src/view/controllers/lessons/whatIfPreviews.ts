@@ -9,9 +9,9 @@ import { measuringScenes } from "../../../data/scenarios/lessons/whatIfRuns.ts";
 import type { ChronicleSpan } from "../../../model/protocol/events/chronicle.ts";
 import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
-import { MAX_SEQUENCE_EVENTS } from "../../narration/messageDiagram/messageSequence.ts";
 import {
   getSelectedOutcome,
+  MAX_SEQUENCE_EVENTS,
   previewKey,
   type WhatIfChoice,
   type WhatIfState,

@@ -31,9 +31,6 @@ const WRITE_MESSAGES: ReadonlySet<MessageShape> = new Set([
 ]);
 const ELECTION_MESSAGES: ReadonlySet<MessageShape> = new Set(["voteRequest", "voteGranted", "voteRefused"]);
 
-/** Maximum number of events to scan for the messages. */
-export const MAX_SEQUENCE_EVENTS = 5_000;
-
 /** How long a client waited for the end of a critical path. Undefined for an empty path. */
 export function measurePath(path: Messages): Micros | undefined {
   const [first, last] = [path[0], path.at(-1)];

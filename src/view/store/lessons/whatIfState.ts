@@ -6,6 +6,9 @@ import type { Micros } from "../../../base/units.ts";
 import type { ChronicleSpan } from "../../../model/protocol/events/chronicle.ts";
 import type { WhatIfQuestion } from "../../../model/protocol/lessons/lessonScenes.ts";
 
+/** The number of events in which a lesson's diagram looks for its messages. */
+export const MAX_SEQUENCE_EVENTS = 5_000;
+
 /** For each what-if parameter, the index of its selected value. */
 export type WhatIfChoice = readonly number[];
 

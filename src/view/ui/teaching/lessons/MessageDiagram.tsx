@@ -2,12 +2,9 @@
 import { type ReactNode, useEffect, useState } from "react";
 import type { Micros } from "../../../../base/units.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import {
-  extractMessageSequence,
-  MAX_SEQUENCE_EVENTS,
-  type MessageSequence,
-} from "../../../narration/messageDiagram/messageSequence.ts";
+import { extractMessageSequence, type MessageSequence } from "../../../narration/messageDiagram/messageSequence.ts";
 import { selectMessageDiagramSpan } from "../../../store/lessons/lessonProgress.ts";
+import { MAX_SEQUENCE_EVENTS } from "../../../store/lessons/whatIfState.ts";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useReportViewReady } from "../../shared/hooks/useViewReady.ts";
 import { SequenceFigure } from "./SequenceFigure.tsx";
