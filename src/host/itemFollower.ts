@@ -98,8 +98,7 @@ export class ItemFollower {
   listSteps(question: ItemStepsQuestion, shown: ShownMoment, budgetMs: number): ItemSteps | undefined {
     const run = this.#advance(shown, budgetMs);
     if (run === undefined) return undefined;
-    const { shard, tracer } = this.#findHome(run, shown.shard);
-    return { ...tracer.readLog().list(question, run.at), shard };
+    return this.#findHome(run, shown.shard).tracer.listSteps(question, run.at);
   }
 
   #advance(shown: ShownMoment, budgetMs: number): Run | undefined {

@@ -15,6 +15,7 @@ import {
   openLink,
   openPanel,
   partitionNetwork,
+  play,
   readReplicaLabel,
   replica,
   seekAndWait,
@@ -78,7 +79,8 @@ test("a link to an event that is no step shows everything, and older steps are a
   await openLink(page, followInLink(inputs, 15_000, { spacetime: { kind: "event", at, event: id } }));
   await expect(diagram(page).getByRole("button", { name: "Everything" })).toHaveAttribute("aria-pressed", "true");
   await expect(diagram(page).locator("[aria-current]")).toBeInViewport();
-  const readStart = async () => Number.parseFloat((await listed(page, /The diagram begins/).textContent()) ?? "");
+  const readStart = async () =>
+    Number(/[\d.]+/.exec((await listed(page, /The diagram begins/).textContent()) ?? "")?.[0]);
   const start = await readStart();
   await diagram(page).getByRole("button", { name: "Earlier steps" }).click();
   await expect.poll(readStart).toBeLessThan(start);
@@ -86,6 +88,28 @@ test("a link to an event that is no step shows everything, and older steps are a
   await diagram(page).getByRole("button", { name: "Back to the playhead" }).click();
   await expect.poll(readStart).toBeGreaterThan(10);
   expect(await diagram(page).getByRole("listitem").count()).toBeLessThanOrEqual(151);
+});
+
+test("scrolling back during playback stops the diagram, and keeps the visible rows in place", async ({ page }) => {
+  const workload = { writesPerSecond: 10 };
+  const paused = createPausedRunContent(compileStory({ mode: "quorum" }, [], { workload }), millis(5_000));
+  await openLink(page, linkFragment({ ...paused, view: "both" }));
+  await play(page);
+  const rows = diagram(page).getByRole("listitem");
+  await expect.poll(() => rows.count()).toBeLessThan(40);
+  const caption = await diagram(page)
+    .locator(".spacetime-scroller")
+    .evaluate((scroller) => {
+      scroller.scrollTop -= 300;
+      const middle = scroller.getBoundingClientRect().top + scroller.clientHeight / 2;
+      const visible = [...scroller.querySelectorAll("li button")].find(
+        (row) => row.getBoundingClientRect().top > middle,
+      );
+      return visible?.textContent ?? "";
+    });
+  await expect(diagram(page).getByRole("button", { name: "Back to the playhead" })).toBeAttached();
+  await expect.poll(() => rows.count()).toBeGreaterThan(100);
+  await expect(diagram(page).getByRole("button", { name: caption })).toBeInViewport();
 });
 
 test("a vote can be selected, jumped to and traced back to the leader's crash", { tag: "@long" }, async ({

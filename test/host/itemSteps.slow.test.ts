@@ -31,9 +31,9 @@ describe("the steps of an item", () => {
     await walk.give({ kind: "restart", replicaId: replicaId(1) });
     await walk.read(3);
     await walk.wait(1_000);
-    const { steps, messages, now, shard } = await ask(walk);
+    const { steps, messages, now } = await ask(walk);
     const chronicle = await walk.session.query("chronicle", { from: seconds(2), to: now, limit: 100_000 });
-    expect([shard, steps.at(-1)?.step]).toEqual([walk.item.shard, walk.item.step]);
+    expect(steps.at(-1)?.step).toEqual(walk.item.step);
     expect(steps.filter(({ step }) => step.kind === "fault").length).toBeGreaterThan(0);
     const positions = steps.map(({ id }) => chronicle.events.findIndex((event) => event.id === id));
     expect(positions).toEqual([...new Set(positions)].toSorted((a, b) => a - b));

@@ -245,7 +245,16 @@ export class FakeSession implements ClusterSession, SessionActivity {
     itemSteps: async (question) => {
       this.itemStepsAsked.push(question);
       const now = this.#frame.virtualNow;
-      return this.itemStepsNow ?? { now, shard: 0, steps: [], messages: [], hasEarlier: false, hasLater: false };
+      return (
+        this.itemStepsNow ?? {
+          now,
+          status: { members: [], disconnectedLinks: [] },
+          steps: [],
+          messages: [],
+          hasEarlier: false,
+          hasLater: false,
+        }
+      );
     },
     itemCopies: async () => [],
     resultVectors: async ({ query, item }) => ({

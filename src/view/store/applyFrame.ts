@@ -352,13 +352,17 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
     const feed = appendToFeed(base, batch);
     const { conflict } = batch.frame;
     const lanes = conflict === undefined ? newLanes : addConflictMarks(newLanes, conflict, feed.eventFeed);
-    const isSearchUndone = batch.branchPoint !== undefined && batch.branchPoint.at < (before.comparison?.at ?? 0);
+    const isUndone = (subject: { readonly at: number } | undefined): boolean =>
+      batch.branchPoint !== undefined && batch.branchPoint.at < (subject?.at ?? 0);
     const reset = isNewRun ? resetUiForNewRun(before, batch.frame) : {};
     const frameState = extractFrameState({ ...before, ...reset }, batch.frame);
     store.patchState({
       // A "Why?" explanation refers to an event of the run in which it was opened.
-      ...(batch.frame.preview !== before.preview && before.why !== undefined && closeWhy(before)),
-      ...(isSearchUndone ? { comparison: undefined } : {}),
+      ...((batch.frame.preview !== before.preview || isUndone(before.why)) &&
+        before.why !== undefined &&
+        closeWhy(before)),
+      ...(isUndone(before.comparison) && { comparison: undefined }),
+      ...(isUndone(before.spacetimeSelection) && { spacetimeSelection: undefined }),
       ...reset,
       ...frameState,
       outages: keepIfEqual(before.outages, collectOutages(batch, frameState.allShards !== undefined)),

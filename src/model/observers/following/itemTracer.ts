@@ -13,6 +13,7 @@ import type { EventId } from "../../protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import { FAULTS } from "../../protocol/faults/faultTable.ts";
 import type { ItemMessage, ItemStep, ReplicaStep } from "../../protocol/following/followedItem.ts";
+import type { ItemSteps, ItemStepsQuestion } from "../../protocol/following/itemSteps.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
 import type { StepRecord } from "../../protocol/replication/replicaWork.ts";
 import { NEXT_STEP_HORIZON } from "../../protocol/steps/steps.ts";
@@ -128,9 +129,9 @@ export class ItemTracer {
   }
 
   /** Call this only between events. */
-  readLog(): StepLog {
+  listSteps(question: ItemStepsQuestion, now: Micros): ItemSteps {
     this.read();
-    return this.#log;
+    return { ...this.#log.list(question, now), status: this.#status.read() };
   }
 
   save(): SavedTrace {

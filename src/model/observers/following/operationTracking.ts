@@ -8,7 +8,7 @@ import type { ClusterView } from "../../cluster/observer.ts";
 import type { ClientRecord } from "../../cluster/world.ts";
 import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { ClientEvent } from "../../protocol/events/events.ts";
-import type { ItemRead, ItemStep, SentWrite } from "../../protocol/following/followedItem.ts";
+import { type ItemRead, type ItemStep, isReadRepair, type SentWrite } from "../../protocol/following/followedItem.ts";
 import { partsOfRequest, requestIdOf } from "../../protocol/replication/log.ts";
 import type { ItemTrace, OperationTrace } from "./itemTrace.ts";
 import { findNewest, isOlderThan, resolveRequest, toVersions, type VersionRecord } from "./versionRecords.ts";
@@ -136,8 +136,7 @@ export function trackAfterRead({ operations }: ItemTrace, step: ItemStep): void 
   if (last?.operation.kind !== "read" || step.kind === "client") return;
   const read = last.operation;
   if (step.kind === "replica" && deepEqual(step.before.applied, step.after.applied)) return;
-  // A coordinator repairs itself from the answers that it gets.
-  if (step.kind === "replica" && (step.received?.role === "repair" || step.received?.role === "answer"))
+  if (step.kind === "replica" && isReadRepair(step))
     last.operation = { ...read, repaired: [...(read.repaired ?? []), step.replicaId] };
   else if (read.outcome !== "pending") last.operation = { ...read, isOutdated: true };
 }

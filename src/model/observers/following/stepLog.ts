@@ -56,7 +56,7 @@ export class StepLog {
     this.#messages.set(flight.id, { ...recorded, arrivesAt: flight.deliverAt, hasArrived, lostAt });
   }
 
-  list({ limit, until = NEVER }: ItemStepsQuestion, now: Micros): Omit<ItemSteps, "shard"> {
+  list({ limit, until = NEVER }: ItemStepsQuestion, now: Micros): Omit<ItemSteps, "status"> {
     const end = this.#steps.findLastIndex(({ at }) => at <= until) + 1;
     const start = Math.max(0, end - limit);
     const steps = this.#steps.slice(start, end);

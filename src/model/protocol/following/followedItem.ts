@@ -151,6 +151,15 @@ export interface ReplicaStep extends MessageStep {
   readonly rejection: "oldTerm" | "logMismatch" | undefined;
 }
 
+/**
+ * True if whatever the step changed is read repair. A coordinator repairs itself from the answers that it gets, unless
+ * it has only asked in order to write.
+ */
+export function isReadRepair({ received, sent }: ReplicaStep): boolean {
+  const isWriting = sent.some(({ role }) => role === "copy" || role === "acknowledged");
+  return received?.role === "repair" || (received?.role === "answer" && !isWriting);
+}
+
 /** One event that concerns the item. A fault does so while a write is unfinished. */
 export type ItemStep = ClientStep | ReplicaStep | { readonly kind: "fault"; readonly event: ClusterEvent };
 

@@ -38,8 +38,8 @@ export interface ItemStepsQuestion {
 export interface ItemSteps {
   /** The time of the playhead. */
   readonly now: Micros;
-  /** The shard that holds the item. */
-  readonly shard: number;
+  /** The cluster at the playhead. */
+  readonly status: ClusterStatus;
   /** Oldest first. Each command of an instant has its own entry. */
   readonly steps: readonly RecordedItemStep[];
   /** Every message that one of the steps sent or received, once. */

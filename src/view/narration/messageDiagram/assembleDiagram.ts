@@ -31,9 +31,11 @@ export interface SelectedMessage extends Omit<DiagramArrow, "start" | "end"> {
   readonly end: { readonly at: Micros; readonly event: EventId | undefined };
 }
 
-export interface DiagramSelection {
+export interface DiagramSource {
   readonly initial: Pick<DiagramStep, "at" | "status" | "marks">;
   readonly steps: readonly SelectedStep[];
+  /** The cluster at the end, if it may have changed since the last step. */
+  readonly finalStatus?: ClusterStatus | undefined;
   readonly messages: readonly SelectedMessage[];
   readonly now: Micros;
 }
@@ -46,10 +48,10 @@ export interface ColumnOptions {
 
 /** The first client stands on the left, and the controller and the other clients on the right. */
 function listColumns(
-  { initial, steps, messages }: DiagramSelection,
+  { initial, steps, messages, finalStatus = initial.status }: DiagramSource,
   { cluster: { regions, replicaCount }, clients = [] }: ColumnOptions,
 ): readonly DiagramColumn[] {
-  const statuses = new Set([initial, ...steps].map(({ status }) => status));
+  const statuses = new Set([...[initial, ...steps].map(({ status }) => status), finalStatus]);
   const addresses = [
     ...new Set([
       ...[...statuses].flatMap(({ members }) => members.map(({ address }) => address)),
@@ -90,29 +92,34 @@ function markRole(
 }
 
 /** Adds the marks of roles, and a band for each change that no step explains. */
-function addStatusChanges(
-  { initial, steps }: DiagramSelection,
-  addresses: readonly Address[],
-): readonly SelectedStep[] {
+function addStatusChanges(source: DiagramSource, addresses: readonly Address[]): readonly SelectedStep[] {
+  const { initial, steps, finalStatus, now } = source;
+  // The change happened at some time up to `at`.
+  const describeChange = (before: ClusterStatus, status: ClusterStatus, at: Micros): readonly SelectedStep[] => {
+    const change = describeStatusChange(before, status, addresses);
+    const band = { text: `Meanwhile: ${change}`, isRoutine: false };
+    return change === ""
+      ? []
+      : [{ id: undefined, at, actor: undefined, band, marks: [], sentences: [band.text], status }];
+  };
   const shownTerms = new Map<Address | undefined, number | undefined>(
     initial.status.members.map(({ address, term }) => [address, term]),
   );
-  return steps.flatMap((step, index): readonly SelectedStep[] => {
+  const rows = steps.flatMap((step, index): readonly SelectedStep[] => {
+    const { at, actor, status, band, marks } = step;
     const before = (steps[index - 1] ?? initial).status;
-    const marked = { ...step, marks: [...markRole(step, before, shownTerms.get(step.actor)), ...step.marks] };
-    shownTerms.set(step.actor, findMember(step.status, step.actor)?.term);
-    if (step.status === before) return [marked];
-    // The step itself explains its actor's role, and a fault's band explains the fault.
-    const members = step.status.members.map((member) => {
-      const previous = findMember(before, member.address);
-      return member.address === step.actor && previous ? { ...previous, state: member.state } : member;
-    });
-    const status = { ...step.status, members };
-    const text = step.band?.isRoutine === false ? "" : describeStatusChange(before, status, addresses);
-    const band = { text, isRoutine: false };
-    const change = { id: undefined, at: step.at, actor: undefined, band, marks: [], sentences: [text], status };
-    return text === "" ? [marked] : [change, marked];
+    const marked = { ...step, marks: [...markRole(step, before, shownTerms.get(actor)), ...marks] };
+    const [previous, member] = [findMember(before, actor), findMember(status, actor)];
+    shownTerms.set(actor, member?.term);
+    // A fault's band explains the fault, and any other step explains its actor's role.
+    if (status === before || band?.isRoutine === false) return [marked];
+    if (previous && !member) return [{ ...marked, status: before }, ...describeChange(before, status, at)];
+    const members = status.members.map((other) =>
+      other === member && previous ? { ...previous, state: other.state } : other,
+    );
+    return [...describeChange(before, { ...status, members }, at), marked];
   });
+  return [...rows, ...(finalStatus ? describeChange((steps.at(-1) ?? initial).status, finalStatus, now) : [])];
 }
 
 function nameMessage({ label }: SelectedMessage): string {
@@ -164,7 +171,7 @@ function listOperations(steps: readonly SelectedStep[]): readonly DiagramOperati
   return [...operations, ...openOperations.values()].sort((a, b) => (a.firstStep ?? -1) - (b.firstStep ?? -1));
 }
 
-function describeInitialState({ at, status, marks }: DiagramSelection["initial"], faults: string): SelectedStep {
+function describeInitialState({ at, status, marks }: DiagramSource["initial"], faults: string): SelectedStep {
   const leaders = status.members.filter(({ role }) => role === "leader");
   const values = [...new Set(marks.map(({ text }) => text))].map((text) => {
     const holders = [...new Set(marks.filter((mark) => mark.text === text).map(({ address }) => address))];
@@ -180,7 +187,7 @@ function describeInitialState({ at, status, marks }: DiagramSelection["initial"]
   return { id: undefined, at, actor: undefined, band, marks, status, sentences: sentences.filter(Boolean) };
 }
 
-export function assembleDiagram(selection: DiagramSelection, options: ColumnOptions): DiagramContent {
+export function assembleDiagram(selection: DiagramSource, options: ColumnOptions): DiagramContent {
   const { initial, messages, now } = selection;
   const columns = listColumns(selection, options);
   const addresses = columns.map(({ address }) => address);

@@ -17,7 +17,7 @@ import type { ClusterStatus } from "../../../model/protocol/steps/clusterStatus.
 import type { DiagramMark } from "../../layout/messageDiagram/diagramContent.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { describeEvent, type NarrationContext } from "../events/eventText.ts";
-import type { DiagramSelection, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
+import type { DiagramSource, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
 import { labelDecision, labelMessage } from "./messageLabels.ts";
 import { OUTCOME_MARKS, type Outcome, REJECTIONS } from "./outcomeMarks.ts";
 import { describeRoutine, type EventsAndMessages, findPeriodicMessages, selectNotable } from "./routineFolding.ts";
@@ -206,7 +206,7 @@ function listRows(
 export function selectChronicleSteps(
   part: ChroniclePart,
   { now, limit, showsRoutine, pinned, context }: ChronicleOptions,
-): DiagramSelection {
+): DiagramSource {
   const events = traceEvents(part);
   const eventById = new Map<EventId | undefined, TracedEvent>(events.map((event) => [event.id, event]));
   const messages = part.messages.filter(({ sentIn, sentAt }) => eventById.has(sentIn) || sentAt < part.from);

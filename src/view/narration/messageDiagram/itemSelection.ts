@@ -1,13 +1,14 @@
 /** Turns the steps of the followed item into the rows and arrows of a diagram. */
 import { deepEqual } from "../../../base/equality.ts";
 import type { Micros } from "../../../base/units.ts";
-import type {
-  ClientStep,
-  FollowedItem,
-  HeldCopy,
-  ItemMessage,
-  ItemVersion,
-  ReplicaStep,
+import {
+  type ClientStep,
+  type FollowedItem,
+  type HeldCopy,
+  type ItemMessage,
+  type ItemVersion,
+  isReadRepair,
+  type ReplicaStep,
 } from "../../../model/protocol/following/followedItem.ts";
 import type { ItemSteps, RecordedItemStep } from "../../../model/protocol/following/itemSteps.ts";
 import type { DiagramMark } from "../../layout/messageDiagram/diagramContent.ts";
@@ -16,7 +17,7 @@ import { describeEvent, type NarrationContext } from "../events/eventText.ts";
 import { includesVersion, listWrites, narrateRead } from "../following/captionPhrases.ts";
 import { describeCopy } from "../following/copyText.ts";
 import { formatAnswer, formatMessageLabel, formatVersion, nameVersion } from "../following/versionText.ts";
-import type { DiagramSelection, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
+import type { DiagramSource, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
 import { OUTCOME_MARKS, REJECTIONS } from "./outcomeMarks.ts";
 
 type Copy = RecordedItemStep["copies"][number];
@@ -27,6 +28,10 @@ function labelMessage(message: ItemMessage): string {
   const label = formatMessageLabel(message).replace("✓ ", "");
   if (message.role === "acknowledged") return "ok";
   return message.role === "write" && label !== "delete" ? `write ${label}` : label;
+}
+
+function nameWrite(version: ItemVersion): string {
+  return version.payload === undefined ? "delete" : `write of ${formatVersion(version)}`;
 }
 
 function listHeld({ applied, logged }: HeldCopy): readonly ItemVersion[] {
@@ -54,8 +59,7 @@ function describeClientStep({ operation }: ClientStep): Pick<SelectedStep, "mark
   const requests = [{ id: requestId, hasEnded: outcome !== "pending" }];
   if (outcome === "pending") return { marks: [], sentences: [], requests };
   if (operation.kind === "write" || outcome !== "answered") {
-    const subject =
-      operation.kind === "write" ? `${client}'s write of ${nameVersion(operation.version)}` : `${client}'s read`;
+    const subject = `${client}'s ${operation.kind === "write" ? nameWrite(operation.version) : "read"}`;
     const { ending, ...mark } = OUTCOME_MARKS[outcome];
     return { marks: [{ address, ...mark }], sentences: [`${subject} ${ending}.`], requests };
   }
@@ -66,12 +70,11 @@ function describeClientStep({ operation }: ClientStep): Pick<SelectedStep, "mark
   return { marks: [mark], sentences: missed ? [headline, reason] : [headline], requests };
 }
 
-function noteReplicaStep({ before, after, received, rejection, isQueued, sent }: ReplicaStep): string | undefined {
+function noteReplicaStep(step: ReplicaStep): string | undefined {
+  const { before, after, received, rejection, isQueued, sent } = step;
   const newHints = after.hints.slice(before.hints.length);
   if (newHints.length > 0) return `keeps a hint for ${newHints.map(({ to }) => displayName(to)).join(", ")}`;
-  // A coordinator repairs itself from the answers that it gets.
-  const isRepair = received?.role === "answer" || received?.role === "repair";
-  if (isRepair && !deepEqual(before.applied, after.applied)) return "read repair";
+  if (isReadRepair(step) && !deepEqual(before.applied, after.applied)) return "read repair";
   if (rejection !== undefined) return REJECTIONS[rejection].note;
   return isQueued && received !== undefined && sent.length === 0 ? "queued" : undefined;
 }
@@ -90,7 +93,8 @@ function describeStep(
   const marks = copies
     .filter(({ replicaId }) => actor === undefined || actor === replicaId)
     .flatMap((copy): readonly DiagramMark[] => {
-      const before = copiesBefore.find(({ replicaId }) => replicaId === copy.replicaId);
+      const drawn = copiesBefore.find(({ replicaId }) => replicaId === copy.replicaId);
+      const before = drawn ?? (step.kind === "replica" ? step.before : undefined);
       const [mark, ...otherMarks] = markCopy(copy, before);
       if (mark === undefined) return [];
       const name = displayName(copy.replicaId);
@@ -100,7 +104,7 @@ function describeStep(
       if (rolledBack !== undefined) sentences.push(`${name} rolls back ${nameVersion(rolledBack)}.`);
       sentences.push(`Now on ${name}: ${describeCopy({ ...copy, isStale: false }).replace(/^has /, "")}.`);
       if (lost !== undefined) {
-        sentences.push(`The acknowledged write of ${nameVersion(lost)} is lost.`);
+        sentences.push(`The acknowledged ${nameWrite(lost)} is lost.`);
         return [{ ...mark, tone: "lost", note: `${nameVersion(lost)} is lost` }, ...otherMarks];
       }
       return [rolledBack ? { ...mark, note: `${nameVersion(rolledBack)} rolled back` } : mark, ...otherMarks];
@@ -149,7 +153,7 @@ export function selectItemSteps(
   itemSteps: ItemSteps,
   item: FollowedItem | undefined,
   context: NarrationContext,
-): DiagramSelection | undefined {
+): DiagramSource | undefined {
   const { steps, hasLater } = itemSteps;
   const [first] = steps;
   if (first === undefined) return undefined;
@@ -170,6 +174,7 @@ export function selectItemSteps(
         if (step.actor === undefined || step.actor === copy.replicaId) drawnCopies.set(copy.replicaId, copy);
       return step;
     }),
+    finalStatus: hasLater ? undefined : itemSteps.status,
     messages: selectMessages(itemSteps, now),
     now,
   };

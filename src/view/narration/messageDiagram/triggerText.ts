@@ -1,10 +1,10 @@
 /** Describes an event of a chronicle by what caused it, for the message diagram and the log for ShiViz. */
-import { CONTROLLER } from "../../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../../model/protocol/events/chronicle.ts";
-import { displayName, withNamesAsOf } from "../../names/shownNames.ts";
+import { withNamesAsOf } from "../../names/shownNames.ts";
 import { describeTracedMessage, toMidSentence } from "../events/claimText.ts";
 import { describeEvent, type NarrationContext } from "../events/eventText.ts";
 import { formatItem } from "../itemNames.ts";
+import { nameSubject } from "./statusText.ts";
 
 const TIMER_DESCRIPTIONS = {
   election: "timed out waiting for a leader",
@@ -42,8 +42,7 @@ export function describeTrigger(
   received: ChronicleMessage | undefined,
   context: NarrationContext,
 ): string {
-  const who =
-    event.actor === undefined ? "someone" : event.actor === CONTROLLER ? "The controller" : displayName(event.actor);
+  const who = event.actor === undefined ? "someone" : nameSubject(event.actor);
   const { trigger } = event;
   switch (trigger.kind) {
     case "message":

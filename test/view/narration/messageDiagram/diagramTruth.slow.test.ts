@@ -12,7 +12,14 @@ import type { Message } from "../../../../src/model/protocol/network/messages.ts
 import type { RunInputs } from "../../../../src/model/protocol/session.ts";
 import type { DiagramContent } from "../../../../src/view/layout/messageDiagram/diagramContent.ts";
 import { caseCount } from "../../../support/cases.ts";
-import { arbitraryStory, CLUSTER_KINDS, drawStory, STORIES } from "../../../support/diagramStories.ts";
+import {
+  arbitraryStory,
+  CLUSTER_KINDS,
+  compileStory,
+  drawStory,
+  STORIES,
+  write,
+} from "../../../support/diagramStories.ts";
 
 function traceRun(inputs: RunInputs, now: Micros) {
   const replay = new Replay(inputs, datasetByName("products"), now);
@@ -148,6 +155,26 @@ describe("the figure of a story", () => {
     const { item } = await drawStory(STORIES.readRepair, millis(3_200));
     expect(listBands(item)).toEqual(["r3 is down.", expect.stringMatching(/ restarted r3\.$/)]);
     expect(item.steps.filter(({ note }) => note === "read repair")).toHaveLength(1);
+  });
+
+  it("does not take a coordinator's read before its write for read repair", async () => {
+    const inputs = compileStory({ mode: "leaderless", leaderless: { conflictRule: "siblings" } }, [write("2s")]);
+    const { item } = await drawStory(inputs, millis(2_500));
+    expect(item.arrows.map(({ label }) => label)).toContain("read");
+    expect(item.steps.filter(({ caption }) => caption.includes("read repair"))).toEqual([]);
+  });
+
+  it("shows a failover that follows the item's last step", async () => {
+    const inputs = compileStory({ mode: "quorum" }, [write("2s"), { at: "2.5s", do: "crash", replica: "r1" }]);
+    const { item } = await drawStory(inputs, millis(5_000));
+    expect(listBands(item)).toEqual([expect.stringMatching(/^Meanwhile: r1 is down\. r\d now leads term \d+\.$/)]);
+  });
+
+  it("draws no step of a replica below the band that says that it has left", async () => {
+    const inputs = compileStory({ mode: "quorum" }, [write("2s"), { at: "2.5s", do: "removeReplica", replica: "r1" }]);
+    const { steps } = (await drawStory(inputs, millis(4_000))).everything;
+    const departure = steps.findIndex(({ band }) => band?.text.includes("r1 has left"));
+    expect(departure).toBeGreaterThan(steps.findLastIndex(({ actor }) => actor === 1));
   });
 
   it("marks a write as lost only once its last copy has gone", async () => {

@@ -92,7 +92,7 @@ describe("a toolbar", () => {
         .filter(({ tabIndex }) => tabIndex === 0);
     await waitFor(() => expect(stops()).toHaveLength(1));
     act(() => stops()[0]?.focus());
-    await user.keyboard("{ArrowRight}{ArrowRight}");
+    await user.keyboard("{Enter}{ArrowRight}");
     const zoom = within(bar).getByRole("button", { name: "Zoom out" });
     expect(zoom).toHaveFocus();
     expect(stops()).toEqual([zoom]);

@@ -1,10 +1,10 @@
 /** The message diagram in the page: it scrolls below its column heads, and its rows and arrows can be chosen. */
-import { type ReactNode, type UIEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffect, useMemo } from "react";
 import type { Explanation } from "../../../../model/protocol/events/chronicle.ts";
-import { clampBetween } from "../../../layout/geometry.ts";
 import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
 import { type DiagramLayout, layoutDiagram } from "../../../layout/messageDiagram/diagramLayout.ts";
 import { SMALL_FONT_SIZE } from "../../../layout/messageDiagram/diagramText.ts";
+import { describeArrow } from "../../../narration/messageDiagram/rowText.ts";
 import type { DiagramSelection } from "../../../store/openViews.ts";
 import { CSS_PALETTE } from "../../drawing/figures/palette.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";
@@ -13,6 +13,7 @@ import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useBoxSize } from "../../shared/hooks/useBoxSize.ts";
 import { chooseArrow } from "./diagramSelection.ts";
 import { StepList } from "./StepList.tsx";
+import { useFigureScroll } from "./useFigureScroll.ts";
 
 interface ScrollingFigureProps {
   readonly content: DiagramContent;
@@ -50,21 +51,14 @@ function ArrowTargets({ layout, explanation }: { layout: DiagramLayout; explanat
       onPointerEnter={() => hoverMessage(arrow.id)}
       onPointerLeave={() => hoverMessage(undefined)}
       onClick={() => chooseArrow(services, arrow)}
-    />
+    >
+      <title>{describeArrow(arrow)}</title>
+    </path>
   ));
-}
-
-/** The point of the figure that should be visible. */
-function findFocus({ rows, arrows, columns }: DiagramLayout, target: DiagramSelection | undefined) {
-  const row = rows.find(({ step }) => target?.kind === "event" && step.id === target.event);
-  const tail = arrows.find(({ arrow }) => target?.kind === "message" && arrow.id === target.flight)?.points[0];
-  const x = columns.find(({ address }) => address === (row ?? rows.at(-1))?.step.actor)?.x;
-  return tail ?? { x, y: row?.y };
 }
 
 export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
   const { content, pixelsPerMs, explanation, target, earlier, later, onScrollBack } = props;
-  const services = useServices();
   const [{ width, height, em }, observe] = useBoxSize();
   const scale = em / SMALL_FONT_SIZE;
   const layout = useMemo(
@@ -74,35 +68,16 @@ export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
   const leaderships = useViewState(({ lanes }) => lanes.leaderships);
   const hueOf = useMemo(() => stableTermHues(leaderships), [leaderships]);
   const selection = useViewState((state) => state.spacetimeSelection);
-  const scroller = useRef<HTMLDivElement>(null);
-  const isAtEnd = useRef(true);
-  const body = useRef<HTMLDivElement>(null);
-  /** The height in the figure that lies just below the column heads. */
-  const [visibleTop, setVisibleTop] = useState(0);
-  const readScroll = (element: HTMLElement): void =>
-    setVisibleTop((element.scrollTop - (body.current?.offsetTop ?? 0)) / scale + layout.headHeight);
-  const onScroll = ({ currentTarget: element }: UIEvent<HTMLElement>): void => {
-    readScroll(element);
-    isAtEnd.current = element.scrollHeight - element.scrollTop < 1.1 * element.clientHeight;
-    if (!isAtEnd.current) onScrollBack();
-  };
-  const { x, y } = findFocus(layout, target);
-  const lastId = content.steps.at(-1)?.id;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the figure scrolls when it grows, but not when a row is only highlighted.
-  useLayoutEffect(() => {
-    const element = scroller.current;
-    if (element === null) return;
-    const bodyTop = body.current?.offsetTop ?? 0;
-    element.scrollTop = y === undefined ? element.scrollHeight : bodyTop + y * scale - 0.6 * height;
-    isAtEnd.current = y === undefined;
-    if (x !== undefined && !services.store.getState().isPlaying)
-      element.scrollLeft = clampBetween(x * scale - 0.85 * width, element.scrollLeft, x * scale - 0.15 * width);
-    readScroll(element);
-  }, [y, lastId, content.now, pixelsPerMs, scale]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a figure that shows its end keeps it in view when either size changes.
-  useLayoutEffect(() => {
-    if (scroller.current !== null && isAtEnd.current) scroller.current.scrollTop = scroller.current.scrollHeight;
-  }, [layout, height]);
+  const scrolling = useFigureScroll({
+    layout,
+    now: content.now,
+    scale,
+    size: { width, height },
+    pixelsPerMs,
+    target,
+    onScrollBack,
+  });
+  const { scroller, body, visibleTop, onScroll } = scrolling;
   const figure = { layout, palette: CSS_PALETTE, hueOf };
   const page = Math.floor(visibleTop / OVERSCAN);
   const drawing = useMemo(() => {

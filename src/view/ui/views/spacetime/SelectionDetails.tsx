@@ -2,24 +2,14 @@
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import type { DiagramArrow, DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
-import { displayName } from "../../../names/shownNames.ts";
+import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
+import { describeArrow, describeRow, nameArrow } from "../../../narration/messageDiagram/rowText.ts";
 import type { DiagramSelection } from "../../../store/openViews.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
-import { chooseArrow, findArrow, findStep, goTo } from "./diagramSelection.ts";
-
-function nameArrow({ label, from, to }: DiagramArrow): string {
-  return `${label === "" ? "Reply" : `“${label}”`} from ${displayName(from)} to ${displayName(to)}`;
-}
-
-function describeArrow(arrow: DiagramArrow): string {
-  const at = formatClock(arrow.end.at);
-  const ending = { arrived: `arrived at ${at}`, lost: `lost at ${at}`, inFlight: "still in flight" }[arrow.fate];
-  return `${nameArrow(arrow)}, sent at ${formatClock(arrow.start.at)}, ${ending}.`;
-}
+import { buildQuestion, chooseArrow, findArrow, findStep, goTo } from "./diagramSelection.ts";
 
 interface SelectionDetailsProps {
   readonly selection: DiagramSelection;
@@ -42,12 +32,9 @@ export function SelectionDetails({ selection, content }: SelectionDetailsProps):
   ];
   return (
     <section className="pad-y-1 stack gap-1" aria-label="Selection">
-      <p>{arrow ? describeArrow(arrow) : step ? `${formatClock(step.at)}: ${step.caption}` : fallback}</p>
+      <p>{arrow ? describeArrow(arrow) : step ? describeRow(step) : fallback}</p>
       <div className="row wrap">
-        <Button
-          kind="main"
-          onClick={() => askWhy(arrow?.fate === "lost" ? { ...selection, at: arrow.end.at } : selection)}
-        >
+        <Button kind="main" onClick={() => askWhy(buildQuestion(selection, content))}>
           Why?
         </Button>
         {selection.kind === "event" && isElsewhere ? (

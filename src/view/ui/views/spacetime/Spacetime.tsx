@@ -1,5 +1,6 @@
 /** The message diagram with its toolbar, the selection's details and the answer to "Why?". Loaded lazily. */
 import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { deepEqual } from "../../../../base/equality.ts";
 import { addTime, micros, millis } from "../../../../base/units.ts";
 import type { Explanation, Reason, WhyQuestion } from "../../../../model/protocol/events/chronicle.ts";
 import type { EventsAndMessages } from "../../../narration/messageDiagram/routineFolding.ts";
@@ -10,12 +11,12 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useNarrationContext } from "../../shared/hooks/narrationContext.ts";
-import { findArrow, findStep, goTo } from "./diagramSelection.ts";
+import { buildQuestion, findArrow, findStep, goTo } from "./diagramSelection.ts";
 import { ScrollingFigure } from "./ScrollingFigure.tsx";
 import { SelectionDetails } from "./SelectionDetails.tsx";
 import { Toolbar } from "./Toolbar.tsx";
 import { type DiagramRequest, useDiagramContent } from "./useDiagramContent.ts";
-import { useDiagramPosition } from "./useDiagramPosition.ts";
+import { AT_PLAYHEAD, useDiagramPosition } from "./useDiagramPosition.ts";
 import { useExplanation } from "./useExplanation.ts";
 import { WhyAnswer } from "./WhyAnswer.tsx";
 import "./spacetime.css";
@@ -57,14 +58,15 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   const why = useViewState((state) => state.why);
   const answer = useExplanation();
   const explanation = answer?.explanation;
-  const [{ scope, pageEnds, target }, move] = useDiagramPosition();
+  const [{ pageEnds, target, ...position }, move] = useDiagramPosition();
+  const scope = position.isWidened ? "everything" : position.scope;
   const [pixelsPerMs, setPixelsPerMs] = useState<number>();
   const [itemId, until] = [scope === "item" ? followedId : undefined, pageEnds.at(-1)];
   // Only the heartbeats explain when a timeout begins.
   const showsRoutine = pixelsPerMs !== undefined;
   const request = useMemo(
-    (): DiagramRequest => ({ itemId, until, showsRoutine, pinned: listPinned(selection, explanation) }),
-    [itemId, until, showsRoutine, selection, explanation],
+    (): DiagramRequest => ({ itemId, until, showsRoutine, pinned: listPinned(target, explanation) }),
+    [itemId, until, showsRoutine, target, explanation],
   );
   const { answer: loaded, problem } = useDiagramContent(request);
   const content = loaded?.content;
@@ -82,7 +84,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
     if (!isMissing || target === undefined || target.at > store.getState().virtualNow) return;
     const end = addTime(target.at, TIME_AFTER_TARGET);
     if (until !== end) move({ pageEnds: [end] });
-    else if (itemId !== undefined) move({ scope: "everything" });
+    else if (itemId !== undefined) move({ isWidened: true });
   }, [isMissing, target, until, itemId, move, store]);
 
   const showReason = ({ event, at }: Reason): void => {
@@ -93,7 +95,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   };
   const isBehindPlayhead = useViewState(({ virtualNow }) => until !== undefined && until < virtualNow);
   const showPages = (ends: typeof pageEnds): void => move({ pageEnds: ends, target: undefined });
-  const isExplained = why?.kind === selection?.kind && why?.at === selection?.at;
+  const isExplained = selection !== undefined && deepEqual(why, buildQuestion(selection, content));
   const firstAt = content?.steps[0]?.at;
   return (
     <section className="spacetime column gap-0 border-above" aria-label="Message diagram">
@@ -101,7 +103,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
         content={content}
         title={itemId === undefined ? "Messages in the cluster" : (itemName ?? itemId)}
         scope={followedId === undefined ? undefined : scope}
-        onScope={(chosen) => move({ scope: chosen, pageEnds: [], target: undefined })}
+        onScope={(chosen) => move({ ...AT_PLAYHEAD, scope: chosen, isWidened: false })}
         pixelsPerMs={pixelsPerMs}
         onScale={setPixelsPerMs}
         isNarrow={isNarrow}

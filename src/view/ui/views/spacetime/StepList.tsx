@@ -1,8 +1,8 @@
 /** The diagram's rows as a list of buttons, which lie behind the figure. A screen reader reads their captions. */
 import { type KeyboardEvent, type ReactNode, useState } from "react";
-import { formatClock } from "../../../../base/formatTime.ts";
 import type { EventId } from "../../../../model/protocol/events/chronicle.ts";
 import type { PlacedRow } from "../../../layout/messageDiagram/diagramGrid.ts";
+import { describeRow } from "../../../narration/messageDiagram/rowText.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { chooseStep } from "./diagramSelection.ts";
 
@@ -53,13 +53,13 @@ export function StepList({ rows, isToScale, scale, selectedId, causes }: StepLis
               className="spacetime-row"
               style={{ top: box.y * scale, height: box.height * scale }}
               tabIndex={key === tabStop ? 0 : -1}
-              title={`${formatClock(step.at)}: ${step.caption}`}
+              title={describeRow(step)}
               aria-current={step.id !== undefined && step.id === selectedId ? "true" : undefined}
               data-cause={causes.has(step.id) ? "" : undefined}
               onFocus={() => setFocusedKey(key)}
               onClick={() => chooseStep(services, step)}
             >
-              <span className="sr-only">{`${formatClock(step.at)}: ${step.caption}`}</span>
+              <span className="sr-only">{describeRow(step)}</span>
             </button>
           </li>
         );

@@ -82,7 +82,7 @@ export function Toolbar({ content, title, scope, onScope, pixelsPerMs, onScale, 
         </>
       )}
       <div className="row gap-0 push-right">
-        <ExportMenu content={content} title={title} />
+        <ExportMenu content={content} title={title} pixelsPerMs={pixelsPerMs} />
         {isNarrow ? null : (
           <TooltipButton
             name={isBeside ? "Show only the diagram" : "Show beside the cluster"}

@@ -16,6 +16,14 @@ export function findArrow(content: DiagramContent | undefined, selection: Diagra
   return content?.arrows.find(({ id }) => selection.kind === "message" && id === selection.flight);
 }
 
+/** A lost message is explained by its loss. One in flight is explained by its sending, which tells nothing of its future. */
+export function buildQuestion(selection: DiagramSelection, content: DiagramContent | undefined): DiagramSelection {
+  const arrow = findArrow(content, selection);
+  if (arrow?.fate === "lost") return { ...selection, at: arrow.end.at };
+  const event = arrow?.fate === "inFlight" ? content?.steps[arrow.start.step ?? -1]?.id : undefined;
+  return event === undefined ? selection : { kind: "event", at: selection.at, event };
+}
+
 /** Moves the playhead to the moment right after an event or a command, or else to a time. */
 export function goTo(services: AppServices, at: Micros, id: EventId | undefined): void {
   const shard = getShownShard(services.store.getState());

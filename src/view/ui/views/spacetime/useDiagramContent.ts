@@ -3,7 +3,7 @@ import { useCallback, useState } from "react";
 import { type Address, clientIds } from "../../../../base/ids.ts";
 import { type Micros, minTime } from "../../../../base/units.ts";
 import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
-import { assembleDiagram, type DiagramSelection } from "../../../narration/messageDiagram/assembleDiagram.ts";
+import { assembleDiagram, type DiagramSource } from "../../../narration/messageDiagram/assembleDiagram.ts";
 import { selectChronicleSteps } from "../../../narration/messageDiagram/chronicleSelection.ts";
 import { selectItemSteps } from "../../../narration/messageDiagram/itemSelection.ts";
 import type { EventsAndMessages } from "../../../narration/messageDiagram/routineFolding.ts";
@@ -31,7 +31,7 @@ export interface DiagramRequest {
 }
 
 interface LoadedSteps {
-  readonly selection: DiagramSelection | undefined;
+  readonly selection: DiagramSource | undefined;
   readonly hasEarlier: boolean;
   readonly clients?: readonly Address[];
 }

@@ -7,17 +7,22 @@ import type { DiagramScope } from "./Toolbar.tsx";
 
 export interface DiagramPosition {
   readonly scope: DiagramScope;
+  /** True if everything is shown only because the target is no step of the item. */
+  readonly isWidened: boolean;
   /** The times at which the pages end that the user has scrolled back through. Empty at the playhead. */
   readonly pageEnds: readonly Micros[];
   /** The event or message to bring into view. */
   readonly target: DiagramSelection | undefined;
 }
 
-/** The diagram returns to the playhead when a paused run moves. It opens at the selection, if there is one. */
+export const AT_PLAYHEAD: Partial<DiagramPosition> = { pageEnds: [], target: undefined };
+
+/** The diagram returns to the playhead when a paused run changes, and when "Why?" closes. It opens at the selection, if there is one. */
 export function useDiagramPosition(): readonly [DiagramPosition, (change: Partial<DiagramPosition>) => void] {
   const { store } = useServices();
   const [position, setPosition] = useState<DiagramPosition>(() => ({
     scope: "item",
+    isWidened: false,
     pageEnds: [],
     target: store.getState().spacetimeSelection,
   }));
@@ -25,9 +30,10 @@ export function useDiagramPosition(): readonly [DiagramPosition, (change: Partia
   useEffect(
     () =>
       store.subscribe((state, before) => {
-        const hasMoved = state.isPlaying || state.virtualNow !== before.virtualNow;
-        if ((hasMoved && !before.isPlaying) || state.runId !== before.runId) move({ pageEnds: [], target: undefined });
-        if (state.chosenItem !== before.chosenItem) move({ scope: "item", pageEnds: [], target: undefined });
+        const hasMoved = state.isPlaying || state.virtualNow !== before.virtualNow || state.runHash !== before.runHash;
+        if ((hasMoved && !before.isPlaying) || state.runId !== before.runId) move(AT_PLAYHEAD);
+        if (state.chosenItem !== before.chosenItem) move({ ...AT_PLAYHEAD, scope: "item", isWidened: false });
+        if (state.why === undefined && before.why !== undefined) move({ ...AT_PLAYHEAD, isWidened: false });
       }),
     [store, move],
   );

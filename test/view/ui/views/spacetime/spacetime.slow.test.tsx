@@ -112,6 +112,20 @@ describe("the message diagram", () => {
     ).toBeVisible();
   });
 
+  it("forgets an explanation and a selection when a branch undoes their event", async () => {
+    const { store, emit } = await opened();
+    const subject = { kind: "event", at: elected.at, event: elected.id } as const;
+    act(() => {
+      store.getState().askWhy(subject);
+      store.getState().selectInSpacetime(subject);
+    });
+    await screen.findByRole("region", { name: "Why" });
+    const { extent } = store.getState();
+    const branchPoint = { at: seconds(2), sharedSequences: [0] };
+    await emit({ virtualNow: seconds(2), extent: { ...extent, branch: extent.branch + 1, branchPoint } });
+    expect(store.getState()).toMatchObject({ why: undefined, spacetimeSelection: undefined });
+  });
+
   it("says when there is no explanation", async () => {
     const { session, store } = await opened();
     session.explanationNow = undefined;

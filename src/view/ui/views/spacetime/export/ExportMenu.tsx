@@ -16,6 +16,8 @@ interface ExportMenuProps {
   /** Undefined while the diagram is loading. */
   readonly content: DiagramContent | undefined;
   readonly title: string;
+  /** Set while the diagram is drawn to scale. Slides always have one row for each step. */
+  readonly pixelsPerMs?: number | undefined;
 }
 
 const FORMATS: readonly { readonly format: DiagramFormat; readonly name: string; readonly note?: string }[] = [
@@ -34,10 +36,10 @@ const ExportContext = createContext<ExportMenuProps>({ content: undefined, title
 
 function FormatMenu(props: PopupProps) {
   const services = useServices();
-  const { content, title } = useContext(ExportContext);
+  const { content, ...figure } = useContext(ExportContext);
   useOverlay(props.isOpen ? () => props.onOpen(false) : undefined);
   const save = async (format: DiagramFormat): Promise<void> =>
-    content && (await diagramFiles.load()).exportDiagram(format, content, title, services);
+    content && (await diagramFiles.load()).exportDiagram(format, { content, ...figure }, services);
   const saveLog = async (): Promise<void> => (await shivizLog.load()).saveShivizLog(services);
   return (
     <PopupMenu {...props}>

@@ -12,6 +12,7 @@ import { DiagramBody, DiagramHeads } from "../../../drawing/messageDiagram/Diagr
 export interface ExportedDiagram {
   readonly content: DiagramContent;
   readonly title: string;
+  readonly pixelsPerMs?: number | undefined;
   /** The run and its settings. */
   readonly footLines: readonly string[];
   readonly palette: Palette;

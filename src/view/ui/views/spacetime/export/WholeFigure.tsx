@@ -9,11 +9,11 @@ const MIN_WIDTH = 600;
 const WIDTH_PER_COLUMN = 130;
 
 /** Explains only the symbols that occur. */
-function describeSymbols({ rows, lifelines, bars, walls, arrows }: DiagramLayout): string {
+function describeSymbols({ rows, lifelines, bars, walls, arrows, ticks }: DiagramLayout): string {
   const fates = new Set(arrows.map(({ arrow }) => arrow.fate));
   const members = lifelines.flatMap(({ member }) => member ?? []);
   const sentences = [
-    "Time runs downwards, not to scale.",
+    ticks.length > 0 ? "Time runs downwards." : "Time runs downwards, not to scale.",
     bars.length > 0 && "Bar: a client waits.",
     rows.some(({ marks }) => marks.some(({ tone }) => tone === "logged")) && "Dashed box: logged, but not applied yet.",
     members.some(({ role }) => role === "leader") && "Thick line: leader.",
@@ -28,8 +28,11 @@ function describeSymbols({ rows, lifelines, bars, walls, arrows }: DiagramLayout
 }
 
 export function WholeFigure({ diagram }: { readonly diagram: ExportedDiagram }): ReactNode {
-  const { content, palette } = diagram;
-  const layout = layoutDiagram(content, { width: Math.max(MIN_WIDTH, content.columns.length * WIDTH_PER_COLUMN) });
+  const { content, palette, pixelsPerMs } = diagram;
+  const layout = layoutDiagram(content, {
+    width: Math.max(MIN_WIDTH, content.columns.length * WIDTH_PER_COLUMN),
+    pixelsPerMs,
+  });
   const title = layoutParagraph([diagram.title], layout.width, 20);
   const foot = layoutParagraph([describeSymbols(layout), ...diagram.footLines], layout.width, 13);
   const figureY = MARGIN + title.height + GAP;

@@ -2,7 +2,6 @@
 import "./slides.css";
 import { strToU8, zipSync } from "fflate";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import type { DiagramContent } from "../../../../layout/messageDiagram/diagramContent.ts";
 import { describeQuorumSettings } from "../../../../narration/replication/quorumSettingsText.ts";
 import { assertCanvasReadable } from "../../../drawing/figures/canvasNoise.ts";
 import { type Palette, readPalette } from "../../../drawing/figures/palette.ts";
@@ -72,10 +71,10 @@ function printSlides(slides: readonly SVGSVGElement[]): void {
 
 export async function exportDiagram(
   format: DiagramFormat,
-  content: DiagramContent,
-  title: string,
+  figure: Pick<ExportedDiagram, "content" | "title" | "pixelsPerMs">,
   { store }: AppServices,
 ): Promise<void> {
+  const { content, title } = figure;
   const { config, lanes, notify } = store.getState();
   if (config === undefined) throw new Error("the run has not started yet");
   const [from, to] = [formatClock(content.steps[0]?.at ?? content.now), formatClock(content.now)];
@@ -83,7 +82,7 @@ export async function exportDiagram(
     `Replicascope, seed ${config.seed}, ${from} to ${to}`,
     `${describeQuorumSettings(config.cluster)}, at ${to}`,
   ];
-  const diagram = { content, title, footLines, palette: readLightPalette(), hueOf: stableTermHues(lanes.leaderships) };
+  const diagram = { ...figure, footLines, palette: readLightPalette(), hueOf: stableTermHues(lanes.leaderships) };
   const name = buildFileName(title);
   if (format.endsWith("Slides") && content.steps.length > MAX_QUICK_SLIDES)
     notify(`Preparing ${content.steps.length} slides.`);
