@@ -47,10 +47,9 @@ async function expectAllRepaint(page: Page, least: number): Promise<void> {
   await expect(page.locator("html")).toHaveAttribute("data-theme", "light");
 }
 
-test("the stage, timeline, message diagram and maps repaint for a new pixel ratio and theme", async ({ page }) => {
+test("the stage, timeline and maps repaint for a new pixel ratio and theme", async ({ page }) => {
   await openPaused(page);
-  await chooseView(page, "Message diagram");
-  await expectAllRepaint(page, 3);
+  await expectAllRepaint(page, 2);
   await page.keyboard.press("v");
   await expect(page.getByRole("img", { name: /^Map of r3: \d+ held/ })).toBeVisible();
   await expectAllRepaint(page, 5);

@@ -136,8 +136,7 @@ test("retries each lazy file whose first request failed", async ({ page, mishaps
   await page.keyboard.press("Escape");
   await page.keyboard.press("v");
   await page.keyboard.press("d");
-  await page.getByRole("switch", { name: "Include all messages" }).click();
-  await expect(page.getByRole("list", { name: "Visible events" }).getByRole("button").first()).toBeAttached();
+  await expect(page.getByRole("list", { name: "Steps" }).getByRole("button").first()).toBeAttached();
   await expect.poll(areStyled).toEqual([]);
   mishaps.length = 0;
 });

@@ -97,19 +97,23 @@ test("scrolling back during playback stops the diagram, and keeps the visible ro
   await play(page);
   const rows = diagram(page).getByRole("listitem");
   await expect.poll(() => rows.count()).toBeLessThan(40);
-  const caption = await diagram(page)
-    .locator(".spacetime-scroller")
-    .evaluate((scroller) => {
+  // A new step may return the figure to its end before the browser reports the scrolling.
+  const readVisibleRow = (scroller: Element) =>
+    new Promise<string | undefined>((resolve) => {
+      const read = () => {
+        const middle = scroller.getBoundingClientRect().top + scroller.clientHeight / 2;
+        const row = [...scroller.querySelectorAll("li button")].find((row) => row.getBoundingClientRect().top > middle);
+        const isAtEnd = scroller.scrollHeight - scroller.scrollTop < scroller.clientHeight + 200;
+        resolve(isAtEnd ? undefined : (row?.textContent ?? undefined));
+      };
+      scroller.addEventListener("scroll", read, { once: true });
       scroller.scrollTop -= 300;
-      const middle = scroller.getBoundingClientRect().top + scroller.clientHeight / 2;
-      const visible = [...scroller.querySelectorAll("li button")].find(
-        (row) => row.getBoundingClientRect().top > middle,
-      );
-      return visible?.textContent ?? "";
     });
+  let caption: string | undefined;
+  while (caption === undefined) caption = await diagram(page).locator(".spacetime-scroller").evaluate(readVisibleRow);
   await expect(diagram(page).getByRole("button", { name: "Back to the playhead" })).toBeAttached();
   await expect.poll(() => rows.count()).toBeGreaterThan(100);
-  await expect(diagram(page).getByRole("button", { name: caption })).toBeInViewport();
+  await expect(diagram(page).getByRole("button", { name: caption }).first()).toBeInViewport();
 });
 
 test("a vote can be selected, jumped to and traced back to the leader's crash", { tag: "@long" }, async ({

@@ -100,7 +100,7 @@ export default function EmbeddedApp() {
   useViewport();
   useEffect(() => installEmbeddedInput(services), [services]);
   return (
-    <div className="embed stack gap-0">
+    <div className="embed stack gap-0" data-steps={hasSteps ? "" : undefined}>
       <main className="app-stage" data-picture={isMap ? "map" : "stage"}>
         <h1 className="sr-only">Replicascope</h1>
         <ErrorBoundary name="The picture">

@@ -57,7 +57,7 @@ export function useFigureScroll(options: ScrollOptions): FigureScroll {
     readScroll();
   };
   const focus = findFocus(layout, target);
-  const showFocus = useEffectEvent((): void => {
+  const showFocus = (): void => {
     const { isPlaying } = store.getState();
     // When drawn to scale, the time since the last step may fill the whole viewport.
     const y = focus.y ?? (pixelsPerMs === undefined || isPlaying ? undefined : layout.rows.at(-1)?.y);
@@ -66,18 +66,20 @@ export function useFigureScroll(options: ScrollOptions): FigureScroll {
     if (scroller.current === null || focus.x === undefined || isPlaying) return;
     const [x, margin] = [focus.x * scale, 0.15 * size.width];
     scroller.current.scrollLeft = clampBetween(x + margin - size.width, scroller.current.scrollLeft, x - margin);
-  });
-  const keepPlace = useEffectEvent((): void => {
+  };
+  const lastSubject = useRef("");
+  const updateScroll = useEffectEvent((): void => {
+    // A paused figure goes to each new step. During playback, it does so only while its end is visible.
+    const end = store.getState().isPlaying ? undefined : [layout.rows.at(-1)?.step.id, now];
+    const subject = JSON.stringify([focus.y, pixelsPerMs, end]);
     const { id, offset } = anchor.current ?? {};
     const row = layout.rows.find(({ step }) => step.id === id);
-    if (offset === undefined) showFocus();
-    else if (row !== undefined) scrollTo(row.y, (offset + layout.headHeight) * scale);
+    if (subject !== lastSubject.current || offset === undefined || row === undefined) showFocus();
+    else scrollTo(row.y, (offset + layout.headHeight) * scale);
+    lastSubject.current = subject;
   });
-  const lastId = layout.rows.at(-1)?.step.id;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the figure scrolls when it grows, or gets another target or scale.
-  useLayoutEffect(() => showFocus(), [focus.y, lastId, now, pixelsPerMs]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: these move the rows within the viewport.
-  useLayoutEffect(() => keepPlace(), [layout, size.height, scale]);
+  useLayoutEffect(() => updateScroll(), [layout, focus.y, size.height, scale]);
   const onScroll = (): void => {
     readScroll();
     if (anchor.current !== undefined) onScrollBack();
