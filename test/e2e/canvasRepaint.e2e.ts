@@ -1,7 +1,7 @@
 // Every canvas repaints when the device pixel ratio or the theme changes, even while the run is paused.
 
 import type { Page } from "@playwright/test";
-import { chooseView, openPaused } from "./appDriver.ts";
+import { openPaused } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 /** The pixel ratio of each visible canvas. */

@@ -148,8 +148,10 @@ function placeArrows({ arrows, now }: DiagramContent, grid: Grid, boxes: readonl
     const findTip = (): Point => {
       if (arrow.fate === "arrived") return findEnd(arrow.end, to, -side, pixelsPerMs === undefined ? ARRIVAL_LIFT : 0);
       const lastGutterX = columns[gutters.at(-1) ?? from]?.gutterX ?? 0;
+      // Messages in flight in opposite directions end at different heights, so that they do not seem to meet.
+      const flightY = height - 6 - (side < 0 ? 0 : CROSS_DISTANCE);
       if (arrow.fate === "inFlight")
-        return { x: lastGutterX, y: pixelsPerMs === undefined ? height - 8 : findTimeY(rows, now, pixelsPerMs) };
+        return { x: lastGutterX, y: pixelsPerMs === undefined ? flightY : findTimeY(rows, now, pixelsPerMs) };
       // A lost message ends at the first wall, or else just before its receiver.
       const status = rows[findRowAt(rows, arrow.end.at)]?.step.status;
       const wall = gutters.find((gutter) => status && grid.wallsOf(status).includes(gutter));
