@@ -16,7 +16,7 @@ import { ChronicleWindow } from "./chronicleWindow.ts";
 /** While the diagram grows during playback, only its end is visible, and it is laid out several times a second. */
 const LIMITS = {
   paused: { rows: 150, events: 3_000, intervalMs: 50 },
-  playing: { rows: 30, events: 400, intervalMs: 200 },
+  playing: { rows: 20, events: 400, intervalMs: 350 },
 } as const;
 /** The other traffic's clients keep their columns, unless there are more than this. */
 const MAX_STANDING_CLIENTS = 4;
