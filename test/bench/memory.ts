@@ -7,13 +7,14 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { assertDefined } from "../../src/base/assert.ts";
 import { clientId } from "../../src/base/ids.ts";
-import { addTime, type Micros, seconds } from "../../src/base/units.ts";
+import { addTime, type Micros, seconds, ZERO } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { getShard } from "../../src/model/cluster/run.ts";
 import { listAcknowledgedItems } from "../../src/model/observers/groundTruth.ts";
 import "../../src/model/shards/shardedRun.ts";
 import { Checkpointer } from "../../src/host/checkpointer.ts";
 import { DiagramQueries } from "../../src/host/diagramQueries.ts";
+import { EventHistoryReader } from "../../src/host/eventHistory.ts";
 import { ItemFollower } from "../../src/host/itemFollower.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { createRun, replay } from "../../src/model/history/replay.ts";
@@ -89,6 +90,21 @@ function createFollowedRun(): Advance {
   };
 }
 
+/** The run, the copy that takes checkpoints, and the copy that records every event for the message diagram. */
+function createRunWithMessages(): Advance {
+  const play = createPlainRun();
+  const checkpointer = new Checkpointer(inputs, datasetByName("products"), systemClock);
+  const reader = new EventHistoryReader(checkpointer, datasetByName("products"), systemClock, 0);
+  let from = ZERO;
+  return async (at) => {
+    while (from < at) {
+      const to = await checkpointer.read(addTime(from, seconds(10)), (run) => run.at);
+      from = (await reader.record({ from, to, limit: 100_000 }, to)).to;
+    }
+    return await play(at);
+  };
+}
+
 /** Like {@link createRunWithDiagrams}, for the largest cluster that the page shows, with the history of an item of its last shard. */
 function createShardsWithDiagram(): Advance {
   const dataset = datasetByName("products");
@@ -124,6 +140,7 @@ export async function benchmarkMemory(): Promise<readonly BenchmarkResult[]> {
     ["alone", createPlainRun, "<= 20"],
     ["with checkpoints", createCheckpointedRun, "<= 20"],
     ["playing with a diagram open", createRunWithDiagrams, "<= 40"],
+    ["playing with the message diagram of everything", createRunWithMessages, "<= 40"],
     ["playing while a product is followed", createFollowedRun, "<= 40"],
   ] as const) {
     const what = `one simulated hour, 3 replicas, 10 writes/s, ${variant}`;

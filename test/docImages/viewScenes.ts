@@ -67,7 +67,7 @@ export async function showSpacetime(page: Page): Promise<void> {
   await page.keyboard.press("k");
   await expect(replica(page, "r1", "down")).toBeVisible();
   await chooseView(page, "Message diagram");
-  await seekDiagram(page, 5.4);
+  await seekDiagram(page, 5.18);
   await expect(page.getByRole("button", { name: /is elected leader in term 2/ }).first()).toBeAttached();
 }
 

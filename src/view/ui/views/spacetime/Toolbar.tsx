@@ -46,7 +46,7 @@ export function Toolbar({ content, title, scope, onScope, pixelsPerMs, onScale, 
   return (
     <div
       ref={bar}
-      className="spacetime-tools row gap-0 wrap raised border-below pad-y-1 pad-x-2"
+      className="spacetime-tools row gap-1 wrap raised border-below pad-y-1 pad-x-2"
       role="toolbar"
       aria-label="Message diagram"
       tabIndex={-1}
@@ -64,7 +64,6 @@ export function Toolbar({ content, title, scope, onScope, pixelsPerMs, onScale, 
         />
       )}
       <Button
-        kind="quiet"
         className="inverts"
         aria-pressed={pixelsPerMs !== undefined}
         onClick={() => (pixelsPerMs === undefined ? setScale(chooseScale(content)) : onScale(undefined))}
