@@ -116,8 +116,8 @@ function measurePause(duration: number, pixelsPerMs: number): number {
 }
 
 /**
- * Gives each step a row. When drawn to scale, time stands still within a band, and a step loses its boxes if those of
- * an earlier step are in the way.
+ * Gives each step a row. When drawn to scale, time stands still within a band, and a step loses its boxes if an
+ * earlier step's boxes are in the way.
  */
 export function placeRows({ steps, arrows }: DiagramContent, options: RowOptions): readonly PlacedRow[] {
   const { columns, width, visibleWidth, pixelsPerMs, extraHeights } = options;
