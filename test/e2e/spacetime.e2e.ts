@@ -76,6 +76,9 @@ test("a link to an event that is no step shows everything, and older steps are a
     chronicleOf(inputs, millis(4_000), millis(3_900)).events.find(({ trigger }) => trigger.kind === "timer"),
     "a timer",
   );
+  // The link is pasted into a page whose diagram is open already.
+  await openLink(page, followInLink(STORIES.quorumWrite, 2_100));
+  await expect(listed(page, /write €149/)).toBeAttached();
   await openLink(page, followInLink(inputs, 15_000, { spacetime: { kind: "event", at, event: id } }));
   await expect(diagram(page).getByRole("button", { name: "Everything" })).toHaveAttribute("aria-pressed", "true");
   await expect(diagram(page).locator("[aria-current]")).toBeInViewport();

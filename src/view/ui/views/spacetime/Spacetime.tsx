@@ -1,5 +1,5 @@
 /** The message diagram with its toolbar, the selection's details and the answer to "Why?". Loaded lazily. */
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from "react";
 import { deepEqual } from "../../../../base/equality.ts";
 import { addTime, micros, millis } from "../../../../base/units.ts";
 import type { Explanation, Reason, WhyQuestion } from "../../../../model/protocol/events/chronicle.ts";
@@ -11,7 +11,7 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useNarrationContext } from "../../shared/hooks/narrationContext.ts";
-import { buildQuestion, findArrow, findStep, goTo } from "./diagramSelection.ts";
+import { buildQuestion, goTo, isDrawn } from "./diagramSelection.ts";
 import { ScrollingFigure } from "./ScrollingFigure.tsx";
 import { SelectionDetails } from "./SelectionDetails.tsx";
 import { Toolbar } from "./Toolbar.tsx";
@@ -78,8 +78,14 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
     move({ target: findSubject(answer.question, answer.explanation), ...(isPlaying && { pageEnds: [virtualNow] }) });
   }, [answer, move, store]);
 
+  // A link may select something that the diagram does not show.
+  const reveal = useEffectEvent((chosen: DiagramSelection): void => {
+    if (!isDrawn(content, chosen)) move({ target: chosen });
+  });
+  useEffect(() => selection && reveal(selection), [selection]);
+
   // A target that is missing is looked for on the page that ends with it, and then among all events.
-  const isMissing = loaded?.request === request && target && !findStep(content, target) && !findArrow(content, target);
+  const isMissing = loaded?.request === request && target && !isDrawn(content, target);
   useEffect(() => {
     if (!isMissing || target === undefined || target.at > store.getState().virtualNow) return;
     const end = addTime(target.at, TIME_AFTER_TARGET);

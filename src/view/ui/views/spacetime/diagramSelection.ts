@@ -16,6 +16,10 @@ export function findArrow(content: DiagramContent | undefined, selection: Diagra
   return content?.arrows.find(({ id }) => selection.kind === "message" && id === selection.flight);
 }
 
+export function isDrawn(content: DiagramContent | undefined, selection: DiagramSelection): boolean {
+  return (findStep(content, selection) ?? findArrow(content, selection)) !== undefined;
+}
+
 /** A lost message is explained by its loss. One in flight is explained by its sending, which tells nothing of its future. */
 export function buildQuestion(selection: DiagramSelection, content: DiagramContent | undefined): DiagramSelection {
   const arrow = findArrow(content, selection);

@@ -15,17 +15,12 @@ export interface DiagramPosition {
   readonly target: DiagramSelection | undefined;
 }
 
-export const AT_PLAYHEAD: Partial<DiagramPosition> = { pageEnds: [], target: undefined };
+export const AT_PLAYHEAD: Pick<DiagramPosition, "pageEnds" | "target"> = { pageEnds: [], target: undefined };
 
-/** The diagram returns to the playhead when a paused run changes, and when "Why?" closes. It opens at the selection, if there is one. */
+/** The diagram returns to the playhead when a paused run changes, and when "Why?" closes. */
 export function useDiagramPosition(): readonly [DiagramPosition, (change: Partial<DiagramPosition>) => void] {
   const { store } = useServices();
-  const [position, setPosition] = useState<DiagramPosition>(() => ({
-    scope: "item",
-    isWidened: false,
-    pageEnds: [],
-    target: store.getState().spacetimeSelection,
-  }));
+  const [position, setPosition] = useState<DiagramPosition>({ ...AT_PLAYHEAD, scope: "item", isWidened: false });
   const move = useCallback((change: Partial<DiagramPosition>) => setPosition((old) => ({ ...old, ...change })), []);
   useEffect(
     () =>
