@@ -10,7 +10,7 @@ import { feedEffect } from "./hashInput.ts";
 import { reportWorldEvent } from "./reportEvents.ts";
 import type { ClusterState } from "./state.ts";
 import { type Problem, problem } from "./valueChecks.ts";
-import type { HostedController, InFlightMessage, World } from "./world.ts";
+import { type HostedController, type InFlightMessage, isVacant, type World } from "./world.ts";
 
 function processMessage(
   state: ClusterState,
@@ -38,8 +38,7 @@ function processMessage(
 export function deliverToController(state: ClusterState, flight: InFlightMessage): void {
   const controller = assertDefined(state.controller, "a controller");
   state.now = flight.deliverAt;
-  const isVacant = controller.placement !== undefined && controller.placement.group.leader === undefined;
-  if (controller.status === "down" || isVacant) {
+  if (controller.status === "down" || isVacant(controller)) {
     dropOnArrival(state, flight);
     return;
   }

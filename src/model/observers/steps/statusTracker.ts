@@ -4,7 +4,7 @@ import { CONTROLLER, type ReplicaId, slotOf } from "../../../base/ids.ts";
 import { hasLeft } from "../../cluster/membership.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
-import type { ReplicaRecord } from "../../cluster/world.ts";
+import { isVacant, type ReplicaRecord } from "../../cluster/world.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import type { RaftStateSummary } from "../../protocol/replication/replicaWork.ts";
 import type { ClusterStatus, MemberStatus } from "../../protocol/steps/clusterStatus.ts";
@@ -63,7 +63,6 @@ export class StatusTracker {
 /** A controller whose members have no leader counts as down. */
 function describeController({ controller }: ClusterState): readonly MemberStatus[] {
   if (controller === undefined) return [];
-  const isVacant = controller.placement !== undefined && controller.placement.group.leader === undefined;
-  const state = controller.status === "up" && isVacant ? "down" : controller.status;
+  const state = controller.status === "up" && isVacant(controller) ? "down" : controller.status;
   return [{ address: CONTROLLER, state, role: "controller", term: 0 }];
 }
