@@ -17,6 +17,7 @@ async function expectEscapeToClose(page: Page, layer: Locator): Promise<void> {
 
 test("Escape hides a hovered or focused tooltip before it closes the view", async ({ still: page }) => {
   await page.keyboard.press("d");
+  await page.getByRole("button", { name: "To scale" }).click();
   const button = page.getByRole("button", { name: "Zoom in", exact: true });
   const tooltip = page.getByRole("tooltip", { name: "Zoom in" });
   await button.hover();
