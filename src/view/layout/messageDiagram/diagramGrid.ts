@@ -1,5 +1,6 @@
 /** Places the columns and the rows of a message diagram, and the boxes and notes on their crossings. */
 import { tickStep } from "d3";
+import { assertDefined } from "../../../base/assert.ts";
 import { type Address, isClient } from "../../../base/ids.ts";
 import type { Box } from "../geometry.ts";
 import type { DiagramColumn, DiagramContent, DiagramStep, MarkTone } from "./diagramContent.ts";
@@ -157,6 +158,24 @@ export function placeRows({ steps, arrows }: DiagramContent, options: RowOptions
     rows.push({ step, top, y, bottom, band, marks });
   }
   return rows;
+}
+
+/** The strip of a row that takes clicks. When drawn to scale, steps that are close together share the space between them. */
+export function findRowTarget(
+  rows: readonly PlacedRow[],
+  index: number,
+  isToScale: boolean,
+): Pick<PlacedRow, "top" | "bottom"> {
+  const [previous, own, next] = [rows[index - 1], rows[index], rows[index + 1]].map((row) => {
+    if (row === undefined || !isToScale) return row;
+    const { y, height } = row.band?.box ?? { y: row.y - QUIET_ROW_HEIGHT / 2, height: QUIET_ROW_HEIGHT };
+    return { top: y, bottom: y + height };
+  });
+  const { top, bottom } = assertDefined(own, "the row");
+  return {
+    top: Math.max(top, (top + (previous?.bottom ?? top)) / 2),
+    bottom: Math.min(bottom, (bottom + (next?.top ?? bottom)) / 2),
+  };
 }
 
 /** The index of the last row up to a time, or else of the first row. */

@@ -11,6 +11,7 @@ import {
   segmentIntersectsBox,
   segmentsOf,
 } from "../../../../src/view/layout/geometry.ts";
+import { findRowTarget } from "../../../../src/view/layout/messageDiagram/diagramGrid.ts";
 import { type DiagramLayout, layoutDiagram } from "../../../../src/view/layout/messageDiagram/diagramLayout.ts";
 import { estimateTextWidth } from "../../../../src/view/layout/messageDiagram/diagramText.ts";
 import { caseCount } from "../../../support/cases.ts";
@@ -66,6 +67,21 @@ describe("the layout of a message diagram", () => {
           expect(layout.labels.filter(({ box }) => box === undefined)).toEqual([]);
           expect(listOverlaps(layoutDiagram(content, { width, pixelsPerMs: 3 }))).toEqual([]);
         }
+    });
+    await fc.assert(property, { numRuns: caseCount(40, 5), seed: 12 });
+  });
+
+  it("gives each row a strip for clicks that contains its step and overlaps no other", async () => {
+    const property = fc.asyncProperty(arbitraryStory("quorum"), async ({ inputs, now }) => {
+      const { everything } = await drawStory(inputs, now, 60);
+      for (const pixelsPerMs of [undefined, 0.05, 3]) {
+        const { rows } = layoutDiagram(everything, { width: 500, pixelsPerMs });
+        const edges = rows.flatMap(({ y, band }, index) => {
+          const { top, bottom } = findRowTarget(rows, index, pixelsPerMs !== undefined);
+          return [top, band ? band.box.y + band.box.height / 2 : y, bottom].map((edge) => Math.round(edge * 1_000));
+        });
+        expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+      }
     });
     await fc.assert(property, { numRuns: caseCount(40, 5), seed: 12 });
   });

@@ -1,7 +1,7 @@
 /** The diagram's rows as a list of buttons, which lie behind the figure. A screen reader reads their captions. */
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import type { EventId } from "../../../../model/protocol/events/chronicle.ts";
-import type { PlacedRow } from "../../../layout/messageDiagram/diagramGrid.ts";
+import { findRowTarget, type PlacedRow } from "../../../layout/messageDiagram/diagramGrid.ts";
 import { describeRow } from "../../../narration/messageDiagram/rowText.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { chooseStep } from "./diagramSelection.ts";
@@ -15,9 +15,6 @@ interface StepListProps {
   /** The events that the open explanation mentions. */
   readonly causes: ReadonlySet<EventId | undefined>;
 }
-
-/** When drawn to scale, steps may be a pixel apart, so their buttons overlap. */
-const SCALED_ROW_HEIGHT = 24;
 
 function moveBetweenRows(event: KeyboardEvent<HTMLElement>): void {
   const buttons = [...event.currentTarget.querySelectorAll("button")];
@@ -42,16 +39,15 @@ export function StepList({ rows, isToScale, scale, selectedId, causes }: StepLis
   const tabStop = keys.find((key) => key === focusedKey) ?? keys.at(-1);
   return (
     <ol aria-label="Steps" onKeyDown={moveBetweenRows}>
-      {rows.map(({ step, top, y, bottom, band }, index) => {
+      {rows.map(({ step }, index) => {
         const key = keys[index];
-        const scaled = band?.box ?? { y: y - SCALED_ROW_HEIGHT / 2, height: SCALED_ROW_HEIGHT };
-        const box = isToScale ? scaled : { y: top, height: bottom - top };
+        const { top, bottom } = findRowTarget(rows, index, isToScale);
         return (
           <li key={key}>
             <button
               type="button"
               className="spacetime-row"
-              style={{ top: box.y * scale, height: box.height * scale }}
+              style={{ top: top * scale, height: (bottom - top) * scale }}
               tabIndex={key === tabStop ? 0 : -1}
               title={describeRow(step)}
               aria-current={step.id !== undefined && step.id === selectedId ? "true" : undefined}
