@@ -145,7 +145,7 @@ test("the message diagram and the map are idle once they are drawn", { tag: "@lo
   await openPaused(page);
   await expectIdle(page);
   await chooseView(page, "Message diagram");
-  await expect(page.locator("[aria-valuetext^='from ']")).toBeVisible();
+  await expect(page.getByRole("list", { name: "Steps" }).getByRole("button").last()).toBeVisible();
   await expectIdle(page);
   await chooseView(page, "Embedding map");
   await expect(page.getByRole("img", { name: /^Map of r3: [1-9]/ })).toBeVisible();

@@ -186,9 +186,7 @@ test("a reloaded or reopened presentation resumes at its question with both roun
   await expect(show(reopened).getByText("9 of 53 got it right at first, and 30 of 53 after discussion.")).toBeVisible();
 });
 
-test("without a lesson each press goes to the next key event, and Escape restores the page", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the message diagram stays open during a presentation and after it", { tag: "@long" }, async ({ page }) => {
   await openApp(page);
   await page.keyboard.press("d");
   const diagram = page.getByRole("region", { name: "Message diagram" });
@@ -199,9 +197,12 @@ test("without a lesson each press goes to the next key event, and Escape restore
   await page.keyboard.press("Escape");
   await expect(show(page)).toHaveCount(0);
   await expect(diagram).toBeVisible();
+});
 
-  // With the diagram open, a press would go to its next step instead.
-  await page.keyboard.press("d");
+test("without a lesson each press goes to the next key event, and Escape restores the page", {
+  tag: "@long",
+}, async ({ page }) => {
+  await openApp(page);
   await page.keyboard.press("f");
   await expect(page.locator("[data-projector]")).toBeVisible();
   await page.keyboard.press("k");
