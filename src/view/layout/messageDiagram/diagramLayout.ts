@@ -164,9 +164,10 @@ function placeArrows({ arrows, now }: DiagramContent, grid: Grid, boxes: readonl
     const end = { x: tip.x, y: Math.max(tip.y, start.y) };
     // The boxes at an arrow's own ends are not in its way.
     const others = obstacles.filter(({ padded }) => !contains(padded, start) && !contains(padded, end));
-    const gutterXs = [gutters.at(-1), gutters[0]]
-      .flatMap((gutter) => columns[gutter ?? -1]?.gutterX ?? [])
+    const crossedXs = gutters
+      .flatMap((gutter) => columns[gutter]?.gutterX ?? [])
       .filter((x) => side * (end.x - x) >= 0);
+    const gutterXs = [...crossedXs.slice(-1), ...crossedXs.slice(0, 1)];
     const blockers = others.map(({ padded }) => padded);
     return { arrow, points: routeArrow(start, end, gutterXs, blockers) };
   };
