@@ -130,11 +130,13 @@ function findNode({ step, marks, y }: PlacedRow, columns: readonly PlacedColumn[
 function placeArrows({ arrows, now }: DiagramContent, grid: Grid, boxes: readonly Box[]): readonly PlacedArrow[] {
   const { columns, rows, height, pixelsPerMs } = grid;
   const obstacles = boxes.map((box) => ({ box, padded: inflateBox(box, BOX_CLEARANCE) }));
+  const marks = rows.flatMap((row) => row.marks);
   const findColumn = (address: Address): number => columns.findIndex((column) => column.address === address);
   const findEnd = ({ at, step = -1 }: ArrowEnd, column: number, side: number, lift = 0): Point => {
-    const [row, { x = 0, address } = {}] = [rows[step], columns[column]];
-    const mark = row?.marks.find((candidate) => candidate.address === address && !candidate.isNote);
-    const y = row?.y ?? findTimeY(rows, at, pixelsPerMs);
+    const x = columns[column]?.x ?? 0;
+    const y = rows[step]?.y ?? findTimeY(rows, at, pixelsPerMs);
+    // When drawn to scale, this may be the mark of a neighbouring step.
+    const mark = marks.find(({ box }) => contains(box, { x, y }));
     return mark ? { x: x + side * (mark.box.width / 2 + 2), y: y - lift } : { x: x + side * 3, y };
   };
   const place = (arrow: DiagramArrow): PlacedArrow => {

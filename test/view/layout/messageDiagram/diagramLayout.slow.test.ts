@@ -6,6 +6,7 @@ import { millis } from "../../../../src/base/units.ts";
 import {
   type Box,
   boxCentredAt,
+  contains,
   encloses,
   overlapArea,
   segmentIntersectsBox,
@@ -56,6 +57,15 @@ function listFalseEnds({ rows, arrows, columns }: DiagramLayout): readonly strin
   });
 }
 
+/** Arrows that begin or arrive in the text of a box or a note. */
+function listEndsInMarks({ rows, arrows }: DiagramLayout): readonly string[] {
+  const marks = rows.flatMap((row) => row.marks);
+  return arrows.flatMap(({ arrow: { label, fate }, points }) => {
+    const ends = [...points.slice(0, 1), ...(fate === "arrived" ? points.slice(-1) : [])];
+    return marks.filter(({ box }) => ends.some((end) => contains(box, end))).map(({ text }) => `${label} in ${text}`);
+  });
+}
+
 describe("the layout of a message diagram", () => {
   it.each(Object.keys(CLUSTER_KINDS) as (keyof typeof CLUSTER_KINDS)[])("has no overlaps: %s", async (kind) => {
     const property = fc.asyncProperty(arbitraryStory(kind), async ({ inputs, now }) => {
@@ -65,7 +75,8 @@ describe("the layout of a message diagram", () => {
           const layout = layoutDiagram(content, { width });
           expect([...listOverlaps(layout), ...listFalseEnds(layout)]).toEqual([]);
           expect(layout.labels.filter(({ box }) => box === undefined)).toEqual([]);
-          expect(listOverlaps(layoutDiagram(content, { width, pixelsPerMs: 3 }))).toEqual([]);
+          const toScale = layoutDiagram(content, { width, pixelsPerMs: 3 });
+          expect([...listOverlaps(toScale), ...listEndsInMarks(toScale)]).toEqual([]);
         }
     });
     await fc.assert(property, { numRuns: caseCount(40, 5), seed: 12 });
@@ -95,6 +106,8 @@ describe("the layout of a message diagram", () => {
       points: [...points.slice(0, 1), ...points.slice(-1)],
     }));
     expect(listFalseEnds({ ...layout, arrows: straight })).not.toEqual([]);
+    const inBox = layout.arrows.map(({ arrow }) => ({ arrow, points: [assertDefined(box, "a box")] }));
+    expect(listEndsInMarks({ ...layout, arrows: inBox })).not.toEqual([]);
   });
 
   it.each(["quorumWrite", "staleRead", "readRepair", "lostWrite"] as const)("fits a phone: %s", async (story) => {

@@ -158,22 +158,11 @@ function Mark({ mark, hue, palette }: { readonly mark: PlacedMark; readonly hue:
   );
 }
 
-function Row({ row: { step, y, marks }, layout, palette, hueOf }: FigureProps & { readonly row: PlacedRow }) {
+/** Stands for a step that has no box. */
+function Dot({ row: { step, y, marks }, layout, palette }: FigureProps & { readonly row: PlacedRow }) {
   const x = layout.columns.find(({ address }) => address === step.actor)?.x;
   const hasBox = marks.some(({ address, isNote }) => address === step.actor && !isNote);
-  return (
-    <>
-      {x === undefined || hasBox ? null : <circle cx={x} cy={y} r={3.5} fill={palette.ink} stroke="none" />}
-      {marks.map((mark) => (
-        <Mark
-          key={`${mark.address} ${mark.box.y}`}
-          mark={mark}
-          hue={findHue(mark.address, step.status, hueOf)}
-          palette={palette}
-        />
-      ))}
-    </>
-  );
+  return x === undefined || hasBox ? null : <circle cx={x} cy={y} r={3.5} fill={palette.ink} stroke="none" />;
 }
 
 function chooseArrowColour({ term }: DiagramArrow, isMinor: boolean, { palette, hueOf }: Colours): string {
@@ -265,8 +254,18 @@ export function DiagramBody({ range, formatTick = formatClock, ...props }: BodyP
         strokeWidth={6}
       />
       {rows.map(([index, row]) => (
-        <Row key={index} row={row} {...props} />
+        <Dot key={index} row={row} {...props} />
       ))}
+      {rows.flatMap(([index, { step, marks }]) =>
+        marks.map((mark) => (
+          <Mark
+            key={`${index} ${mark.address} ${mark.box.y}`}
+            mark={mark}
+            hue={findHue(mark.address, step.status, colours.hueOf)}
+            palette={palette}
+          />
+        )),
+      )}
       {layout.arrows
         .filter(({ points }) => isShown(points[0]?.y, points.at(-1)?.y))
         .map((placed) => (
