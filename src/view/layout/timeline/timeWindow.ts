@@ -21,7 +21,7 @@ export const MIN_SPAN: number = millis(5);
 const MIN_FULL_SPAN: number = seconds(5);
 
 /** Position of the present in a window that follows it, from 0 to 1. There is some space after it for the playhead. */
-export const PLAYHEAD_FRACTION = 0.93;
+const PLAYHEAD_FRACTION = 0.93;
 
 export const INITIAL_TIME_VIEW: TimeView = { start: 0, span: DEFAULT_SPAN, isFollowing: true };
 
