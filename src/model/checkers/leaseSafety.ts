@@ -6,6 +6,8 @@ import type { Effect } from "../protocol/replication/step.ts";
 
 interface Failover {
   readonly at: Micros;
+  /** When the leader sent its last ping. A paused leader may not know of a lease that was set later. */
+  readonly since: Micros;
   readonly successor: ReplicaId;
   readonly endedTerm: number;
 }
@@ -16,13 +18,14 @@ export class LeaseSafety {
 
   recordAppointment(
     at: Micros,
+    since: Micros,
     { cause, previous, leader, term }: Extract<ControllerEvent, { kind: "leaderAppointed" }>,
   ): void {
-    if (cause === "down") this.failovers.set(previous, { at, successor: leader, endedTerm: term - 1 });
+    if (cause === "down") this.failovers.set(previous, { at, since, successor: leader, endedTerm: term - 1 });
   }
 
-  /** Returns a violation's message. It goes by the times inside messages, because a slow machine sends them late. */
-  observe(id: ReplicaId, effects: readonly Effect[]): string | undefined {
+  /** Returns a violation. It goes by the times inside messages, because a slow machine sends them late. */
+  observe(id: ReplicaId, effects: readonly Effect[]): { readonly since: Micros; readonly message: string } | undefined {
     const failover = this.failovers.get(id);
     if (failover === undefined) return undefined;
     for (const effect of effects) {
@@ -32,7 +35,8 @@ export class LeaseSafety {
       if (term !== failover.endedTerm || actedAt <= failover.at) continue;
       this.failovers.delete(id);
       const overlap = Math.ceil(toMillis(timeBetween(failover.at, actedAt)));
-      return `${nameOf(id)} still acted as the leader ${overlap} ms after the controller had appointed ${nameOf(failover.successor)}.`;
+      const message = `${nameOf(id)} still acted as the leader ${overlap} ms after the controller had appointed ${nameOf(failover.successor)}.`;
+      return { since: failover.since, message };
     }
     return undefined;
   }

@@ -54,6 +54,11 @@ function applyClusterSetting(
       return withIndex(cluster, command.index);
     case "setLeaderless":
       return { ...cluster, leaderless: command.settings };
+    case "setController": {
+      const { uncleanElection, dropFollowerAfter, lease, failsafe } = command.options;
+      const options = { uncleanElection, dropFollowerAfter, lease, failsafe };
+      return cluster.controller ? { ...cluster, controller: { ...cluster.controller, ...options } } : cluster;
+    }
     case "setRule":
       return { ...cluster, rules: { ...cluster.rules, [command.rule]: command.on } };
   }

@@ -180,6 +180,12 @@ function validateLeaderlessSettings(config: RunConfig, { settings }: CommandOfKi
   );
 }
 
+function validateControllerOptions({ options }: CommandOfKind<"setController">): Problem {
+  const check = (option: "lease" | "dropFollowerAfter", subject: string) =>
+    checkDurationRange(option, subject, options[option] ?? LIMITS.controllerTimeout.min, LIMITS.controllerTimeout);
+  return check("lease", "The lease") ?? check("dropFollowerAfter", "The wait for a silent follower");
+}
+
 function validateSlowFactor(factor: number): Problem {
   return checkNumberRange("factor", factor, LIMITS.slowFactor, " times");
 }
@@ -242,6 +248,8 @@ function validateValues(config: RunConfig, command: Command): Problem {
       return validateModeChange(config, command.mode);
     case "setLeaderless":
       return validateLeaderlessSettings(config, command);
+    case "setController":
+      return validateControllerOptions(command);
     case "setLink":
       return command.quality === undefined ? undefined : validateLinkQuality(command.quality);
     case "setNetwork":

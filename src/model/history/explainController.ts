@@ -27,6 +27,13 @@ export function controllerConfigOf(history: ChronicleIndex): ControllerConfig {
   return assertDefined(history.chronicle.controller, "a chronicle with a controller");
 }
 
+/** The last value that a timeout has had before `event`. A paused replica still uses a timeout that has been unset. */
+function findTimeout(history: ChronicleIndex, event: ChronicleEvent, option: "lease" | "dropFollowerAfter") {
+  const change = history.lastCommand(["setController"], event, ({ options }) => options[option] !== undefined);
+  const command = findFact(change, "commandDone")?.command;
+  return (command?.kind === "setController" ? command.options : controllerConfigOf(history))[option];
+}
+
 export function statementStep(
   statement: ControllerStatement,
   because: Steps = [],
@@ -219,7 +226,8 @@ function inSyncReasons(history: ChronicleIndex, event: ChronicleEvent, fact: Fac
 }
 
 function leaseReasons(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
-  const lease = assertDefined(controllerConfigOf(history).lease, "the lease that has expired");
+  const lease = findTimeout(history, event, "lease");
+  if (lease === undefined) return orBeforeChronicle(history, []);
   const clock = history.lastFault(["clock"], replica, event);
   const command = findFact(clock, "commandDone")?.command;
   const causes = [
@@ -236,7 +244,7 @@ export function explainDropping(
   replica: ReplicaId,
   follower: ReplicaId,
 ): Steps {
-  const silence = controllerConfigOf(history).dropFollowerAfter;
+  const silence = findTimeout(history, event, "dropFollowerAfter");
   if (silence === undefined) return [];
   const isChange = (candidate: ChronicleEvent): boolean => findFact(candidate, "waitsFor") !== undefined;
   const changed = isChange(event) ? event : history.last(replica, event, isChange);

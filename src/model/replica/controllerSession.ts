@@ -5,7 +5,7 @@ import type { AssignmentRequest, ControllerConfig, RoleAssignment } from "../pro
 import type { Disk, WaitingWriter } from "../protocol/replication/log.ts";
 
 export interface ControllerSession {
-  readonly config: ControllerConfig;
+  config: ControllerConfig;
   readonly startedAt: Micros;
   readonly restoredAt: Disk["restoredAt"];
   assignment: RoleAssignment | undefined;

@@ -1,6 +1,6 @@
 /** With `dropFollowerAfter`, a leader stops waiting for silent followers that the controller may still appoint. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { maxTime, ZERO } from "../../base/units.ts";
+import { maxTime, NEVER, ZERO } from "../../base/units.ts";
 import { minimumInSync } from "../protocol/config/effectiveConfig.ts";
 import { mayDropFollowers } from "../protocol/replication/quorumRules.ts";
 import type { ControllerSession } from "./controllerSession.ts";
@@ -25,8 +25,8 @@ export function dropSilentFollowers(
   session: ControllerSession,
   listedIds: readonly ReplicaId[],
 ): boolean {
-  const { dropFollowerAfter } = session.config;
-  if (dropFollowerAfter === undefined) return false;
+  const { dropFollowerAfter = NEVER } = session.config;
+  if (dropFollowerAfter === NEVER && session.dropped.length === 0) return false;
   const { state, at } = context;
   const voters = session.assignment?.members.voters.length;
   // A leader that was frozen has sent nothing, so its followers' silence counts from when it woke.

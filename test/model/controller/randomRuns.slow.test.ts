@@ -20,6 +20,7 @@ import {
   randomLastingOutage,
   randomMemberScenario,
 } from "../../support/controllerFuzzer.ts";
+import { createPicker } from "../../support/seededPicker.ts";
 
 const seedsUpTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
@@ -92,6 +93,20 @@ it.each(seedsUpTo(caseCount(1_000, 2)))("keeps its guarantees and recovers, seed
 
 it.each(seedsUpTo(caseCount(500, 2)))("keeps its guarantees and recovers with members, seed %i", (seed) => {
   expectRecovery(randomMemberScenario(seed));
+});
+
+it.each(seedsUpTo(caseCount(300, 2)))("keeps its guarantees while its options change, seed %i", (seed) => {
+  const file = randomControllerScenario(seed);
+  const pick = createPicker(seed, 903);
+  const changes = seedsUpTo(6).map((second) => ({
+    at: `${second * 1_000 - pick(0, 130, 410, 770)}ms`,
+    do: "setController",
+    uncleanElection: pick<boolean | string>(true, false, "default"),
+    dropFollowerAfter: pick("0s", "0s", "0s", "300ms"),
+    lease: pick("0s", "400ms", "400ms", "2s"),
+    failsafe: pick(true, false, false),
+  }));
+  runChecked({ ...file, actions: [...file.actions, ...changes] });
 });
 
 it("goes on after removing a leader whose lease expired while it was paused", () => {

@@ -195,6 +195,7 @@ const commands: readonly Command[] = [
   { kind: "setLoadBalancing", loadBalancing: "roundRobin" },
   { kind: "setQueueTimeout", queueTimeout: millis(800) },
   { kind: "setQueueTimeout", queueTimeout: millis(0) },
+  { kind: "setController", options: { uncleanElection: false, lease: millis(300), failsafe: true } },
   { kind: "setQueueOrder", queueOrder: "readsLast" },
   { kind: "deleteCategory", client: c1, category: "Tents" },
   { kind: "backup", keep: 3 },

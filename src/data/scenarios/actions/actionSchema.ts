@@ -178,6 +178,7 @@ const ifTrue = defineCodec(
   (file) => (file === true ? file : undefined),
   (model) => model,
 );
+const booleanOrDefault = z.optional(z.literal([true, false, "default"], 'must be true, false or "default"'));
 const rate = z.optional(numberInLimit(LIMITS.rate));
 
 const group = z.union([listSchema(nonEmptyString, 1), nonEmptyString], {
@@ -289,6 +290,13 @@ export const actionCodec = unionCodec(
     settingAction("setQueueTimeout", { queueTimeout: durationCodec }),
     settingAction("setQueueOrder", { queueOrder }),
     settingAction("setLeaderless", leaderlessShape),
+    /** "0s" and "default" unset an option. */
+    settingAction("setController", {
+      uncleanElection: booleanOrDefault,
+      dropFollowerAfter: optionalField(durationCodec),
+      lease: optionalField(durationCodec),
+      failsafe: booleanOrDefault,
+    }),
     /** All clients, or one region's clients, write every item again with the second embedding model. */
     plainAction("reembed", {
       clients: z.optional(group),

@@ -222,6 +222,16 @@ function compileOccurrence(occurrence: Occurrence, config: RunConfig, headcount:
       const { kind, ...options } = action;
       return [{ kind, settings: { ...leaderlessConfigOf(cluster), ...options } }];
     }
+    case "setController": {
+      const { uncleanElection, dropFollowerAfter, lease, failsafe } = { ...cluster.controller, ...action };
+      const options = {
+        ...(typeof uncleanElection === "boolean" && { uncleanElection }),
+        ...(dropFollowerAfter ? { dropFollowerAfter } : {}),
+        ...(lease ? { lease } : {}),
+        ...(typeof failsafe === "boolean" && { failsafe }),
+      };
+      return [{ kind: "setController", options }];
+    }
     case "setSearchIndex": {
       const { kind, ...keys } = action;
       return [{ kind, index: decodeIndexOptions(keys) }];

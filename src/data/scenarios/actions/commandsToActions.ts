@@ -1,5 +1,6 @@
 /** Converts a run's commands to scenario actions. The exact inverse of `actionsToCommands.ts`. */
 import { nameOf } from "../../../base/ids.ts";
+import { ZERO } from "../../../base/units.ts";
 import type { Command, RandomFaultPlan, SkippedScriptStep, TimedCommand } from "../../../model/protocol/commands.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { partsOf } from "../../../model/protocol/config/settingParts.ts";
@@ -65,6 +66,15 @@ function actionOf(command: ScenarioStep, config: RunConfig): ActionValue {
       return { kind: "setMembers", voters: command.voters };
     case "setLeaderless":
       return { kind: "setLeaderless", ...command.settings };
+    case "setController": {
+      const {
+        uncleanElection = "default",
+        dropFollowerAfter = ZERO,
+        lease = ZERO,
+        failsafe = "default",
+      } = command.options;
+      return { kind: "setController", uncleanElection, dropFollowerAfter, lease, failsafe };
+    }
     case "setSearchIndex":
       return { kind: "setSearchIndex", ...encodeIndexOptions(command.index) };
     case "setGameDay":

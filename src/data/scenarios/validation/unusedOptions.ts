@@ -236,7 +236,7 @@ export function warnAboutUnusedOptions(
   const run = isInteractive ? { hasReads: true, hasQueues: true } : findRunFacts(file, periods);
   const check = (path: JsonPath, options: object, from: Micros = ZERO): readonly string[] =>
     Object.entries(options).flatMap(([key, value]) => {
-      if (value === undefined || value === OFF_VALUES[currentSpelling(key)]) return [];
+      if (value === undefined || value === "default" || value === OFF_VALUES[currentSpelling(key)]) return [];
       const option = key === "on" && "do" in options && options.do === "setDegrade" ? "degrade" : currentSpelling(key);
       const isMet = ({ isUsed }: OptionCondition): boolean =>
         periods.some((period) => period.until > from && isUsed(period.config, run, options));

@@ -16,7 +16,6 @@ import { listRunningReplicas } from "../../cluster/quorumHealth.ts";
 import type { ReplicaRecord } from "../../cluster/world.ts";
 import { isDisconnected } from "../../network/network.ts";
 import { minimumInSync } from "../../protocol/config/effectiveConfig.ts";
-import type { ControllerConfig } from "../../protocol/controller/controller.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import type { VerdictName } from "../../protocol/guarantees/verdict.ts";
 import { findAppointmentDelay } from "../../protocol/replication/failoverTime.ts";
@@ -34,7 +33,6 @@ export interface ControllerViolation {
 
 export class ControllerChecks {
   private readonly health: HealthHistory;
-  private readonly config: ControllerConfig;
   private readonly leases = new LeaseSafety();
   /** The health history's change counter and the controller's links, as they have been since `undisturbedSince`. */
   private lastChangeCount = 0;
@@ -47,9 +45,8 @@ export class ControllerChecks {
   private commitIndex = 0;
   private nextCheckAt = ZERO;
 
-  constructor(health: HealthHistory, config: ControllerConfig) {
+  constructor(health: HealthHistory) {
     this.health = health;
-    this.config = config;
   }
 
   /** Call this after every command. */
@@ -78,15 +75,15 @@ export class ControllerChecks {
       }
       this.commitIndex = observed.commitIndex;
     }
-    const message = this.leases.observe(id, effects);
-    if (message !== undefined) return { name: "LeaseSafety", since: now, message, exemption: "" };
+    const overlap = this.leases.observe(id, effects);
+    if (overlap !== undefined) return { name: "LeaseSafety", ...overlap, exemption: "" };
     return now < this.nextCheckAt ? undefined : this.checkProgress(cluster);
   }
 
   observeEvent(cluster: ClusterView, event: ClusterEvent): ControllerViolation | undefined {
     const { fact, at } = event;
     if (fact.kind === "leaderAppointed") {
-      this.leases.recordAppointment(at, fact);
+      this.leases.recordAppointment(at, cluster.controller?.contacts.get(fact.previous)?.ping?.sentAt ?? ZERO, fact);
       return fact.cause === "down"
         ? this.checkStability(cluster, fact.previous, "the controller replaced it")
         : undefined;
@@ -122,7 +119,7 @@ export class ControllerChecks {
 
   private checkStability(cluster: ClusterView, id: ReplicaId, causeText: string): ControllerViolation | undefined {
     this.trackHealthChange(cluster.now);
-    const { failoverAfter, lease = ZERO } = this.config;
+    const { failoverAfter, lease = ZERO } = assertDefined(cluster.config.cluster.controller, "a controller");
     const since = timeBefore(cluster.now, maxTime(failoverAfter, lease));
     if (this.undisturbedSince > since || this.listReachableHealthy(cluster, id).length === 0) return undefined;
     const message = `The leader ${nameOf(id)} was healthy and connected to the controller when ${causeText}.`;
@@ -135,7 +132,8 @@ export class ControllerChecks {
    */
   private checkProgress(cluster: ClusterView): ControllerViolation | undefined {
     const { now, network, config } = cluster;
-    const { maxLag, demoteAfter, pingInterval, inSyncChanges, failsafe } = this.config;
+    const options = assertDefined(config.cluster.controller, "a controller");
+    const { maxLag, demoteAfter, pingInterval, inSyncChanges, failsafe } = options;
     this.nextCheckAt = addTime(now, pingInterval);
     if (now - this.stalledSince < pingInterval) return undefined;
     const { leader, members } = assertDefined(cluster.controller, "a controller").assignment;
@@ -159,7 +157,7 @@ export class ControllerChecks {
     }
     const mustWaitForInSyncShrink = connectedReplicas.some((id) => !reachableReplicas.includes(id));
     const inSyncUpdateDelay = inSyncChanges === undefined ? 0 : 2 * pingInterval;
-    const detection = findAppointmentDelay(this.config) + pingRoundDuration(this.config);
+    const detection = findAppointmentDelay(options) + pingRoundDuration(options);
     const failoverBudget = detection + demoteAfter + inSyncUpdateDelay + (mustWaitForInSyncShrink ? maxLag : 0);
     const since = maxTime(this.stalledSince, this.undisturbedSince);
     if (now - since < failoverBudget + PROGRESS_WINDOW_IN_TIMEOUTS * this.health.longestTimeout) return undefined;

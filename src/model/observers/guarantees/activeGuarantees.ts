@@ -130,7 +130,7 @@ export function updateAfterCommand(verdicts: Verdicts, cluster: ClusterView, com
   ) {
     withdrawGuarantees(verdicts, cluster, ["elections", "storage"], "the voters were changed all at once");
   }
-  if (command.kind === "clock") withdrawIfLeaseIsStretched(verdicts, cluster);
+  if (command.kind === "clock" || command.kind === "setController") withdrawIfLeaseIsStretched(verdicts, cluster);
   if (command.kind.startsWith("set") && command.kind !== "setGameDay") updateAfterSettings(verdicts, cluster);
   if (verdicts.leaderless === undefined) recordCommand(cluster, verdicts.health, command);
   else {

@@ -55,7 +55,7 @@ export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers
     healthHistory,
     liveness: new Liveness(healthHistory),
     leaderStability: new LeaderStability(healthHistory),
-    controller: cluster.controller && new ControllerChecks(healthHistory, cluster.controller),
+    controller: cluster.controller && new ControllerChecks(healthHistory),
     catchingUp: new Map(),
   };
 }

@@ -12,6 +12,7 @@ export const FEATURE_OF_COMMAND: Readonly<
   setPolicy: "readPolicy",
   setDegrade: "degradedMode",
   setLeaderless: "leaderlessSettings",
+  setController: "controller",
   setRetries: "overload",
   setLoadBalancing: "overload",
   setQueueTimeout: "overload",

@@ -1,4 +1,4 @@
-/** Changes how a cluster fails over. That is fixed for the length of a run, so each change starts or replays a run. */
+/** Changes how a cluster fails over. Each change applies from the beginning, so it starts or replays a run. */
 
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { removeController } from "../../../model/protocol/config/convertClusterType.ts";

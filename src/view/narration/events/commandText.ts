@@ -102,6 +102,15 @@ function describeRates({ rates }: Extract<Command, { kind: "setRates" }>): strin
   return `Clients now send ${formatList(parts)} per second`;
 }
 
+export function describeControllerOptions({ options }: Extract<Command, { kind: "setController" }>): string {
+  const { uncleanElection, dropFollowerAfter, lease, failsafe } = options;
+  return [
+    `unclean elections ${uncleanElection === undefined ? "as the mode implies" : uncleanElection ? "on" : "off"}`,
+    lease === undefined ? "no lease" : `a ${formatDuration(lease)} lease${failsafe ? " in failsafe mode" : ""}`,
+    `silent followers ${dropFollowerAfter === undefined ? "awaited" : `dropped after ${formatDuration(dropFollowerAfter)}`}`,
+  ].join(", ");
+}
+
 function describeCosts({ processingCost, diskSync }: Extract<Command, { kind: "setCosts" }>): string {
   return `An operation now takes ${formatDuration(processingCost)} to process, and a disk sync takes ${formatDuration(diskSync)}`;
 }
@@ -299,6 +308,8 @@ export function describeCommand(command: Command, at: Micros, context: Narration
         : `Clients now send a backup request after ${formatDuration(command.askAgainAfter)}`;
     case "setLeaderless":
       return `From now on, ${describeLeaderlessSettings(command.settings)}`;
+    case "setController":
+      return `Changed the controller’s options: ${describeControllerOptions(command)}`;
     case "setGameDay":
       return describeRandomFaultPlan(command.plan, context);
   }
@@ -306,8 +317,9 @@ export function describeCommand(command: Command, at: Micros, context: Narration
 
 /** The name of a change for the list of branches: "Killed r3, leader of term 2, at 7.000 s". */
 export function formatBranchName(command: UserCommand, at: Micros, context: NarrationContext): string {
-  // The sentence about these settings lists all eight, which is too long for a name.
+  // The sentences about these settings list every option, which is too long for a name.
   if (command.kind === "setLeaderless") return `Changed the leaderless settings, at ${formatClock(at)}`;
+  if (command.kind === "setController") return `Changed the controller’s options, at ${formatClock(at)}`;
   const text = command.kind === "nextMessage" ? "Interfered with a message" : describeCommand(command, at, context);
   return `${capitalize(text.replace(/^You /, ""))}, at ${formatClock(at)}`;
 }

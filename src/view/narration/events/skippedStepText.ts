@@ -8,6 +8,7 @@ import { formatAddress, formatCount, formatList, formatPercent } from "../../sto
 import { describeLeaderlessSettings } from "../leaderless/leaderlessSettingsText.ts";
 import { describeOverloadSetting } from "../overload/overloadSettingsText.ts";
 import {
+  describeControllerOptions,
   describeNprobe,
   describeRandomFault,
   formatLinkLatency,
@@ -54,6 +55,8 @@ function describeSimpleSetting(setting: Setting, hasController = false): Setting
     }
     case "setLeaderless":
       return { settingName: "the leaderless options", value: `“${describeLeaderlessSettings(setting.settings)}”` };
+    case "setController":
+      return { settingName: "the controller’s options", value: `“${describeControllerOptions(setting)}”` };
     case "setGameDay": {
       const { plan } = setting;
       const value = plan === undefined ? "none" : `“${describeRandomFault(plan)} every ${formatDuration(plan.every)}”`;

@@ -131,6 +131,7 @@ const COMMAND_MARKS: Readonly<Record<Exclude<Command["kind"], FaultKind>, MarkKi
   setQueueTimeout: "settings",
   setQueueOrder: "settings",
   setLeaderless: "settings",
+  setController: "settings",
   setGameDay: "settings",
   write: undefined,
   retry: undefined,

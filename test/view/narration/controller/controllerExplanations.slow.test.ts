@@ -63,6 +63,11 @@ describe("an explanation with a controller", () => {
     );
   });
 
+  it("names a lease that was set during the run", () => {
+    const setLease = { at: "500ms", do: "setController", lease: "300ms" };
+    expect(why("steppedDown", [setLease, killController])).toContain("300 ms lease");
+  });
+
   it("tells a silent replica from a closed connection", () => {
     expect(why("declaredDown", [{ ...cutLink, to: "controller" }])).toMatchInlineSnapshot(
       `"The controller declared r1 down, because it heard nothing from r1 for 504 ms; the controller heard nothing because 9 messages from r1 to the controller were lost. They were lost because you disconnected the link from r1 to the controller."`,
