@@ -58,7 +58,7 @@ export const FEATURES = {
     sharded: true,
   },
   controller: {
-    title: "Killing and pausing the controller",
+    title: "Killing, pausing and reconfiguring the controller",
     raft: "This cluster elects its leader and has no controller.",
     primaryBackup: true,
     leaderless: "A leaderless cluster has no controller.",

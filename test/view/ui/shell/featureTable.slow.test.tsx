@@ -161,7 +161,10 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   elections: [withActions({ do: "setTimings", electionTimeout: ["200ms", "400ms"], heartbeatInterval: "40ms" })],
   refresh: [withOption({ refreshInterval: "1s" })],
   raftRules: [withActions({ do: "setRule", rule: "readConfirmation", on: false })],
-  controller: ["crashController", "pauseController"].map((name) => withActions({ do: name, for: "300ms" })),
+  controller: [
+    ...["crashController", "pauseController"].map((name) => withActions({ do: name, for: "300ms" })),
+    withActions({ do: "setController", lease: "300ms" }),
+  ],
   votingRules: [withActions({ do: "setRule", rule: "preVote", on: true })],
   timeOut: [withActions({ do: "timeOut", replica: "r2", shard: "A" })],
   leaderChange: ["transfer", "promote"].map((name) => withActions({ do: name, replica: "r2", shard: "A" })),
