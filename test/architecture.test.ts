@@ -279,6 +279,11 @@ const layers: readonly Layer[] = [
     packages: [],
   },
   {
+    path: "model/causes",
+    layers: ["base", protocol, "model/checkers", "model/cluster", "model/observers", "model/history"],
+    packages: [],
+  },
+  {
     path: "model/report",
     layers: [
       "base",

@@ -6,6 +6,7 @@ import type { Scenario } from "../data/scenarios/scenario.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
 import { InputError, reportProblem, runCommand, warn } from "./exit.ts";
+import { explainRun } from "./explainRun.ts";
 import { findScenario } from "./findScenario.ts";
 import { HistoryRecorder } from "./historyRecorder.ts";
 import { runSeeds } from "./runSeeds.ts";
@@ -115,14 +116,16 @@ async function main(args: readonly string[]): Promise<number> {
   const { reports, warnings, exitCode, reasons } = results;
   warn(warnings);
   for (const file of outputFiles.files) file.close();
+  const { causes, paragraphs = [] } = options.findsCauses ? explainRun(scenarioResult.value) : {};
   const text =
     options.format === "text"
-      ? formatSimSummary(basename(options.scenario), scenarioResult.value, results)
-      : `${JSON.stringify(options.seedCount === undefined ? reports[0] : reports, undefined, 2)}\n`;
+      ? formatSimSummary(basename(options.scenario), scenarioResult.value, results, paragraphs)
+      : `${JSON.stringify(options.seedCount === undefined ? { ...reports[0], causes } : reports, undefined, 2)}\n`;
   writeReport(options.report, text);
   // The summary already explains the exit code, so the same screen does not need the reasons again.
   const isOnScreen =
     options.format === "text" && options.report === "-" && process.stdout.isTTY && process.stderr.isTTY;
+  if (options.format === "json") for (const paragraph of paragraphs) console.error(paragraph);
   if (!isOnScreen) for (const reason of reasons) console.error(reason);
   return exitCode;
 }

@@ -28,6 +28,7 @@ export interface SimOptions {
   readonly format: (typeof FORMATS)[number];
   /** Validates a lesson's scenes instead of printing a report. */
   readonly validatesScenes: boolean;
+  readonly findsCauses: boolean;
 }
 
 export const SIM_OPTIONS = {
@@ -54,14 +55,17 @@ export const SIM_OPTIONS = {
     description: "call replicas directly, or through message channels as the browser does; the results are identical",
     default: "inline",
   },
+  why: {
+    description: "find the causes of the first lost write, or else of the first violated guarantee or stale read",
+  },
   scenes: { description: "print a lesson's text, questions and answers, and test it with 20 seeds" },
 } satisfies CliOptions;
 
 /** These cannot be combined with `--scenes`. */
-const REPORT_ONLY_OPTIONS = ["seeds", "host", "trace", "history", "report", "format"] as const;
+const REPORT_ONLY_OPTIONS = ["seeds", "host", "trace", "history", "report", "format", "why"] as const;
 
 /** These cannot be combined with `--seeds`. */
-const SINGLE_RUN_OPTIONS = ["trace", "history"] as const;
+const SINGLE_RUN_OPTIONS = ["trace", "history", "why"] as const;
 
 /** More reports would not fit in one string. */
 const MAX_SEED_COUNT = 10_000;
@@ -131,11 +135,23 @@ export function readSimOptions(args: readonly string[], isTerminal: boolean = fa
     throw new InputError(`--${singleRunOption} cannot be used with --seeds. Choose a single run with --seed N.`);
   const until = parseDurationFlag(values, "until");
   const host = parseChoiceFlag(values, "host", HOSTS) ?? "inline";
-  const { trace, history, report = "-", scenes = false } = values;
+  const { trace, history, report = "-", scenes = false, why = false } = values;
   const unusedOption = scenes ? REPORT_ONLY_OPTIONS.find((name) => values[name] !== undefined) : undefined;
   if (unusedOption !== undefined)
     throw new InputError(`--${unusedOption} cannot be used with --scenes, which tests a lesson and writes no report.`);
   const format =
     parseChoiceFlag(values, "format", FORMATS) ?? (isTerminal && values.report === undefined ? "text" : "json");
-  return { scenario, seed, seedCount, until, host, trace, history, report, format, validatesScenes: scenes };
+  return {
+    scenario,
+    seed,
+    seedCount,
+    until,
+    host,
+    trace,
+    history,
+    report,
+    format,
+    validatesScenes: scenes,
+    findsCauses: why,
+  };
 }

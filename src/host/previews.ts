@@ -68,7 +68,7 @@ async function createHistoryQueries(
 ): Promise<Partial<RunQueryHandlers>> {
   const { inputs, dataset, runId, span, shard } = request;
   const createNavigator = () => new RunNavigator(inputs, dataset, clock);
-  // A long list takes several queries, each of which continues the same replay.
+  // A long list or search takes several queries, each of which continues the same work.
   const lister = createNavigator();
   const fullChronicle = span && (await createNavigator().chronicle(span, position, runId, shard));
   return {
@@ -80,6 +80,7 @@ async function createHistoryQueries(
     itemCopies: async (id) =>
       listItemCopies(getShard(position.localRun ?? (await replayInSlices(request, clock)).replay.run, shard).state, id),
     writeList: (question) => lister.writeList(question, position),
+    causes: (event) => lister.causes(event, position.at),
     load: async () => (await createNavigator().diagrams()).load(position),
     backups: async (category) => (await createNavigator().diagrams()).backups(category, position),
     why: (question) => createNavigator().why(question, shard),

@@ -2,10 +2,12 @@
  * A `ClusterSession` test double that serves a fixed frame, records commands and returns canned query results. Given a
  * clock, it also advances virtual time and loops the frame's messages.
  */
+
 import { type Micros, micros, ZERO } from "../../src/base/units.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { Chronicle, Explanation, WhyQuestion } from "../../src/model/protocol/events/chronicle.ts";
+import type { CauseSearchState, OutcomeEvent } from "../../src/model/protocol/events/outcomeCauses.ts";
 import type { ItemSteps, ItemStepsQuestion } from "../../src/model/protocol/following/itemSteps.ts";
 import type { Frame, MessageFrame } from "../../src/model/protocol/frame.ts";
 import type { Item } from "../../src/model/protocol/item.ts";
@@ -210,6 +212,8 @@ export class FakeSession implements ClusterSession, SessionActivity {
   chronicleNow: Chronicle | undefined;
   explanationNow: Explanation | undefined;
   readonly whyAsked: WhyQuestion[] = [];
+  answerCauses: () => Promise<CauseSearchState> = async () => ({ isDone: true, causes: undefined });
+  readonly causesAsked: OutcomeEvent[] = [];
 
   /** The canned result of the `itemSteps` query. */
   itemStepsNow: ItemSteps | undefined;
@@ -334,6 +338,10 @@ export class FakeSession implements ClusterSession, SessionActivity {
     why: async (question) => {
       this.whyAsked.push(question);
       return this.explanationNow;
+    },
+    causes: async (event) => {
+      this.causesAsked.push(event);
+      return await this.answerCauses();
     },
     progress: async () => {
       const { runHash: hash, counters } = this.#frame;

@@ -38,7 +38,12 @@ function describeResult({ require, puzzle }: FoundScenario, { exitCode, reports 
 }
 
 /** Formats the summary of a scenario's runs. `name` is the heading if the scenario has no title. */
-export function formatSimSummary(name: string, scenario: FoundScenario, results: SeedResults): string {
+export function formatSimSummary(
+  name: string,
+  scenario: FoundScenario,
+  results: SeedResults,
+  causes: readonly string[] = [],
+): string {
   const { reports } = results;
   const firstReport = assertDefined(reports[0], "a report");
   const isSingle = reports.length === 1;
@@ -52,6 +57,7 @@ export function formatSimSummary(name: string, scenario: FoundScenario, results:
     ...(isSingle ? summarizeRun(firstReport, scenario.config.cluster) : summarizeSeeds(reports)),
     BLANK,
     ...summarizeChecks(reports, scenario),
+    ["Why", causes],
     ["Puzzle", results.puzzleResults],
     ["Result", describeResult(scenario, results)],
   ];

@@ -11,7 +11,12 @@ const ordinal = integerWithin(1, MAX_REPLICAS);
 // These times are in microseconds.
 const event = strictRecord({ kind: z.literal("event"), at: count, event: count });
 const message = strictRecord({ kind: z.literal("message"), at: count, flight: count });
-const eventSelection = strictRecord({ kind: z.literal("fact"), at: count, sequence: count });
+// The sequence number of a loss or a violation is a fraction.
+const eventSelection = strictRecord({
+  kind: oneOf(["fact", "outcome"]),
+  at: count,
+  sequence: z.number().check(z.gte(0)),
+});
 
 const column = strictRecord({
   mode: oneOf(["asynchronous", "quorum", "synchronous", "leaderless"]),

@@ -47,6 +47,8 @@ export interface ScenarioRun {
 }
 
 export interface Scenario extends ScenarioRun {
+  /** For each command, the position of its action in the file. */
+  readonly actionPositions: readonly number[];
   /** Requirements that must hold even if the settings do not guarantee them. */
   readonly require: readonly Requirement[];
   readonly lesson: LessonMetadata | undefined;
@@ -159,5 +161,5 @@ export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides =
   }
   const warnings = [...warnAboutPreset(file), ...scenarioWarnings(file, { config, commands, until, goesOn })];
   const run = { title, about, config, commands, expect, require, until, events, hash, view };
-  return { ok: true, value: { ...run, lesson, scenes, puzzle, warnings } };
+  return { ok: true, value: { ...run, actionPositions: commandsResult.positions, lesson, scenes, puzzle, warnings } };
 }

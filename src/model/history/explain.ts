@@ -65,7 +65,8 @@ function firstStep(history: ChronicleIndex, question: WhyQuestion): ExplanationS
       const event = history.event(question.event);
       return event === undefined ? undefined : toExplanationStep(history, event);
     }
-    case "fact": {
+    case "fact":
+    case "outcome": {
       const matches = ({ sequence }: ClusterEvent) => sequence === question.sequence;
       const event = history.chronicle.events.find(({ facts }) => facts.some(matches));
       const fact = event?.facts.find(matches);

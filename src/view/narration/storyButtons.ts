@@ -4,6 +4,7 @@ import type { Address, ReplicaId } from "../../base/ids.ts";
 import { createKillCommand, type UserCommand } from "../../model/protocol/commands.ts";
 import type { ClusterConfig, Region } from "../../model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
+import { toWhyQuestion } from "../../model/protocol/events/outcomeCauses.ts";
 import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import { displayName } from "../names/shownNames.ts";
 import { isClientInRegion } from "../store/clusterSelectors.ts";
@@ -122,8 +123,8 @@ export function createLeaderlessButton(): StoryButton {
 }
 
 /** A button that shows in the message diagram why an event happened. */
-export function createExplainButton(label: string, { at, sequence }: ClusterEvent): StoryButton {
-  return { label, action: { kind: "why", question: { kind: "fact", at, sequence } } };
+export function createExplainButton(label: string, event: ClusterEvent): StoryButton {
+  return { label, action: { kind: "why", question: toWhyQuestion(event) } };
 }
 
 /** Asks how a write was lost, with a button that explains `lossEvent`. */

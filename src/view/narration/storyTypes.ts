@@ -83,6 +83,8 @@ export interface Story {
   readonly backlogText?: string;
   /** A second button, which shows something that explains the reason. */
   readonly secondaryButton?: StoryButton;
+  /** A link to the causes of a loss. It is hidden if the main button leads there. */
+  readonly causesButton?: StoryButton;
   readonly question?: string;
   readonly button?: StoryButton;
   /** The replica that the story is about. A search starts from its client. */

@@ -47,7 +47,7 @@ import { TemporarySettings } from "./temporarySettings.ts";
 
 /** The commands of a scenario in order of time, or the problem of the first action that cannot be converted. */
 export type CommandsResult =
-  | { readonly ok: true; readonly commands: readonly TimedCommand[] }
+  | { readonly ok: true; readonly commands: readonly TimedCommand[]; readonly positions: readonly number[] }
   | { readonly ok: false; readonly problem: ScenarioProblem };
 
 type ForReplica = Extract<DecodedAction, { readonly kind: UntargetedCommand["kind"] }>;
@@ -277,6 +277,7 @@ export function actionsToCommands(actions: readonly EncodedAction[], start: RunC
   const limitProblem = checkActionLimit(actions, end.until, zones);
   if (limitProblem !== undefined) return { ok: false, problem: limitProblem };
   const commands: TimedCommand[] = [];
+  const positions: number[] = [];
   // Embeddings never depend on settings, so a repeated action's embeddings are computed only once.
   const stepsByAction = new Map<DecodedAction, StepsResult>();
   const temporarySettings = new TemporarySettings();
@@ -317,9 +318,10 @@ export function actionsToCommands(actions: readonly EncodedAction[], start: RunC
       if (problem !== undefined) return { ok: false, problem };
       const command = markOverridden(encoded, step);
       commands.push({ at, command, ...sharedFields });
+      positions.push(position);
       config = configAfterCommand(config, command);
       headcount = membershipBoundAfter(headcount, step);
     }
   }
-  return { ok: true, commands };
+  return { ok: true, commands, positions };
 }

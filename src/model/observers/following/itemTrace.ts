@@ -57,6 +57,8 @@ export interface TracedMessage {
 
 export interface ItemTrace {
   readonly id: string;
+  /** The requests of the other traffic that are traced as if they were the user's. */
+  readonly chosenRequests?: readonly RequestId[];
   readonly records: VersionRecord[];
   latest: FollowedItem["latest"];
   readonly replicas: Map<ReplicaId, ReplicaTrace>;

@@ -91,10 +91,8 @@ export class ItemTracer {
     this.#trace = saved === undefined ? createItemTrace(id) : copyTrace(saved.trace);
     this.#log = new StepLog(saved?.log);
     this.#status = new StatusTracker(cluster);
-    if (saved === undefined) {
-      this.#trace.latest = state.replicas[0]?.disk.snapshot.items.find((item) => item.id === id);
-      this.#readDisks();
-    }
+    if (saved === undefined) this.#trace.latest = state.replicas[0]?.disk.snapshot.items.find((item) => item.id === id);
+    if (this.#trace.replicas.size === 0) this.#readDisks();
     this.#period = saved?.period ?? { start: ZERO, frozen: freezeTrace(this.#trace) };
     addObserver(state, {
       onSecond: (at) => this.enterPeriod(at),
@@ -303,7 +301,10 @@ export class ItemTracer {
   }
 
   #traceFact(event: ClusterEvent): void {
-    const { fact } = event;
+    const { fact, at, sequence } = event;
+    const isSuccess = fact.kind === "answered" || fact.kind === "writeAcknowledged";
+    const succeeded = isSuccess ? this.#trace.operations.get(fact.requestId) : undefined;
+    if (succeeded !== undefined) succeeded.operation = { ...succeeded.operation, success: { at, sequence } };
     if (fact.kind === "commandDone") this.#beginCommand(fact.command, event);
     else if (fact.kind === "cutEnded") this.#beginCommand({ kind: "heal" }, event);
     else if (fact.kind === "replicaAdded" || fact.kind === "replicaLeft") this.#beginMembershipChange();

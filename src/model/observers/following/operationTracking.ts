@@ -55,11 +55,12 @@ function beginOperation(
     assertDefined(cluster.clients[clientSlotOf(clientId)], "a client").nextRequest - 1,
   );
   const commonFields = { requestId, clientId, replicaId: undefined, outcome: "pending" } as const;
+  const isChosen = trace.chosenRequests?.includes(requestId) === true;
   if (request.kind === "write") {
     const content = subject.kind === "put" ? { payload: subject.payload, embedding: subject.embedding } : undefined;
     trace.latest = content ?? trace.latest;
     const { version } = resolveRequest(trace.records, requestId, content?.payload);
-    const isBackground = !request.isBulk && !cluster.writes.some((write) => write.requestId === requestId);
+    const isBackground = !isChosen && !request.isBulk && !cluster.writes.some((write) => write.requestId === requestId);
     return addOperation(trace, {
       operation: { ...commonFields, kind: "write", version, isBackground },
       requiredRecords: [],
@@ -68,7 +69,7 @@ function beginOperation(
   const readIndex = trace.orderedReads.indexOf(clientId);
   if (readIndex >= 0) trace.orderedReads.splice(readIndex, 1);
   const firstAttempt = request.firstAttempt && trace.operations.get(request.firstAttempt.requestId)?.operation;
-  const isBackground = firstAttempt?.isBackground ?? readIndex < 0;
+  const isBackground = !isChosen && (firstAttempt?.isBackground ?? readIndex < 0);
   const acknowledged = trace.records.filter(({ isAcknowledged, loss }) => isAcknowledged && loss !== "discarded");
   const isCoordinated = !hasLeader(cluster.config.cluster);
   const ownWrites = acknowledged.filter((record) => isWrittenBy(clientId, record));

@@ -131,6 +131,8 @@ type WhySubject =
   | { readonly kind: "message"; readonly at: Micros; readonly flight: number }
   /** Asks why the reported event with this sequence number happened. */
   | { readonly kind: "fact"; readonly at: Micros; readonly sequence: number }
+  /** Like "fact", but also asks for the causes of the outcome that the event stands for (see `OutcomeEvent`). */
+  | { readonly kind: "outcome"; readonly at: Micros; readonly sequence: number }
   /** The question why a replica lacked a write at `at`, so that its answer missed the item `id` or still showed it. */
   | {
       readonly kind: "unapplied";

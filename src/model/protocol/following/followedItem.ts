@@ -75,6 +75,8 @@ interface ClientOperation {
   readonly isBackground: boolean;
   /** The replica that the client asked last, or that answered it. */
   readonly replicaId: ReplicaId | undefined;
+  /** The event that reported the answer or the acknowledgement. */
+  readonly success?: Pick<ClusterEvent, "at" | "sequence">;
 }
 
 export interface ItemRead extends ClientOperation {

@@ -9,9 +9,9 @@ import type {
   LinkQuality,
   ReadPolicy,
   ReplicationMode,
-  Rules,
   SearchIndexConfig,
 } from "../../../model/protocol/config/config.ts";
+import { labelRule } from "../../../model/protocol/config/ruleLabels.ts";
 import type { WorldEvent } from "../../../model/protocol/events/events.ts";
 import { isFaultCommand } from "../../../model/protocol/faults/faultTable.ts";
 import { longestLatency, shortestLatency } from "../../../model/protocol/network/latency.ts";
@@ -42,29 +42,6 @@ export const READ_POLICY_LABELS: Record<ReadPolicy, string> = {
   linearizable: "linearizable",
   quorum: "quorum R",
 };
-
-export const RAFT_RULE_LABELS: Record<keyof Rules, string> = {
-  logUpToDateCheck: "vote only for up-to-date logs",
-  commitCurrentTermOnly: "commit only current-term entries directly",
-  logConsistencyCheck: "log consistency check",
-  rejectStaleTerms: "reject requests from older terms",
-  keepVoteForTerm: "one vote per term",
-  readConfirmation: "read confirmation",
-  quorumReadWaits: "quorum reads wait",
-  preVote: "pre-vote",
-  checkQuorum: "check quorum",
-  persistTermAndVote: "persist the term and vote",
-  persistLog: "persist the log",
-  checksum: "checksum every record",
-  oneChangeAtATime: "one membership change at a time",
-  commitBeforeChange: "commit an entry before changing membership",
-  learnersFirst: "new replicas join as learners",
-  strictReconfigCheck: "reject changes that would lose the quorum",
-};
-
-export function labelRule(rule: keyof Rules, hasController = false): string {
-  return hasController && rule === "persistTermAndVote" ? "persist the term" : RAFT_RULE_LABELS[rule];
-}
 
 /** The latency in one direction: "10 ms", "10 to 15 ms". */
 export function formatLinkLatency({ latency }: LinkQuality): string {

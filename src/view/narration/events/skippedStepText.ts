@@ -3,6 +3,7 @@
 import { formatDuration } from "../../../base/formatTime.ts";
 import type { Setting, SettingPart, SkippedScriptStep } from "../../../model/protocol/commands.ts";
 import type { LinkQuality, SearchIndexConfig } from "../../../model/protocol/config/config.ts";
+import { labelRule } from "../../../model/protocol/config/ruleLabels.ts";
 import { partsOf } from "../../../model/protocol/config/settingParts.ts";
 import { formatAddress, formatCount, formatList, formatPercent } from "../../store/format.ts";
 import { describeLeaderlessSettings } from "../leaderless/leaderlessSettingsText.ts";
@@ -12,7 +13,6 @@ import {
   describeNprobe,
   describeRandomFault,
   formatLinkLatency,
-  labelRule,
   READ_POLICY_LABELS,
   ROUTING_LABELS,
 } from "./commandText.ts";

@@ -3,11 +3,11 @@
  * anomalies that the settings allow, it names the first and counts the rest.
  */
 import { plural } from "../../../base/formatText.ts";
+import { RAFT_RULE_LABELS } from "../../../model/protocol/config/ruleLabels.ts";
 import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../../model/protocol/guarantees/verdict.ts";
 import { formatCount } from "../../store/format.ts";
 import type { RunState } from "../../store/runState.ts";
 import { countLostWrites, type LossFigures } from "../../store/writes/lostWrites.ts";
-import { RAFT_RULE_LABELS } from "../events/commandText.ts";
 
 /**
  * The verdict. `broken`: a guarantee was violated. `named`: acknowledged writes were lost, which the settings

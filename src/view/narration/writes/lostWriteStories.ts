@@ -62,11 +62,18 @@ function suggestNextStep(context: StoryContext, holder: ReplicaId | undefined): 
   return lossEvent === undefined ? { note: "The new leader's log replaces them." } : suggestExplainingLoss(lossEvent);
 }
 
-/** Adds a button that jumps to the first lost write, if its time is known. */
-export function offerShowLoss(context: StoryContext): Pick<Story, "secondaryButton"> {
+/** Adds links that jump to the first lost write and explain the latest one, if their events are known. */
+export function offerShowLoss(context: StoryContext): Pick<Story, "secondaryButton" | "causesButton"> {
   const durabilityVerdict = findDurabilityVerdict(context);
   if (durabilityVerdict?.at === undefined || durabilityVerdict.sequence === undefined) return {};
-  return { secondaryButton: { label: "Show me", action: { kind: "showViolation", verdict: durabilityVerdict.name } } };
+  const { at, sequence } = context.history.events.findLast(({ fact }) => fact.kind === "writeLost") ?? {
+    at: durabilityVerdict.at,
+    sequence: durabilityVerdict.sequence,
+  };
+  return {
+    secondaryButton: { label: "Show me", action: { kind: "showViolation", verdict: durabilityVerdict.name } },
+    causesButton: { label: "Why?", action: { kind: "why", question: { kind: "outcome", at, sequence } } },
+  };
 }
 
 /** Finds the leader elected while `holder`, the only replica with the lost writes, was unavailable. */

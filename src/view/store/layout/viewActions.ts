@@ -75,7 +75,7 @@ export const viewActions = {
     const isOpen = getViewName(state.view) === "spacetime";
     return {
       ...state,
-      ...(!isOpen && { ...withViewOnTop("both", state), isOpenedByWhy: true }),
+      ...(!isOpen && { ...withViewOnTop(why.kind === "outcome" ? "spacetime" : "both", state), isOpenedByWhy: true }),
       why,
       dialog: undefined,
     };

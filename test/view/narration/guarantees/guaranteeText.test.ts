@@ -5,8 +5,8 @@ import { noWithdrawals, recordRules } from "../../../../src/model/checkers/guara
 import { VIOLATIONS_WITHOUT_RULE } from "../../../../src/model/checkers/ruleViolations.ts";
 import type { ClusterConfig } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_RULES } from "../../../../src/model/protocol/config/defaults.ts";
+import { RAFT_RULE_LABELS } from "../../../../src/model/protocol/config/ruleLabels.ts";
 import type { Verdict } from "../../../../src/model/protocol/guarantees/verdict.ts";
-import { RAFT_RULE_LABELS } from "../../../../src/view/narration/events/commandText.ts";
 import {
   describeStaleAnswers,
   formatExemptionReason,

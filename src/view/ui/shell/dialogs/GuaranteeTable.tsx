@@ -5,8 +5,8 @@ import {
   type GuaranteeGrid,
   type VoidedGuarantees,
 } from "../../../../data/comparison/guaranteeTables.ts";
+import { RAFT_RULE_LABELS } from "../../../../model/protocol/config/ruleLabels.ts";
 import { GUARANTEE_TITLES } from "../../../../model/protocol/guarantees/verdict.ts";
-import { RAFT_RULE_LABELS } from "../../../narration/events/commandText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import { useViewState } from "../../shared/hooks/appContext.ts";
 

@@ -19,6 +19,7 @@ import { formatCount } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
@@ -63,7 +64,8 @@ interface VerdictRowProps {
 
 function VerdictRow({ verdict, doomedCount, staleCount, onShow }: VerdictRowProps) {
   const status = getStatus(verdict);
-  const { at, message, name } = verdict;
+  const { at, sequence, shard, message, name } = verdict;
+  const askWhy = useViewState((state) => state.askWhy);
   const staleText = describeStaleAnswers(verdict, staleCount);
   const Icon = STATUS_ICONS[status];
   const colour = status === "broken" ? "lost" : "";
@@ -77,7 +79,15 @@ function VerdictRow({ verdict, doomedCount, staleCount, onShow }: VerdictRowProp
         <p className={`note ${colour}`}>{describeStatus(verdict, status)}</p>
         {at === undefined ? null : (
           <p className={colour}>
-            First at {formatClock(at)}: {message}
+            First at {formatClock(at)}: {message}{" "}
+            {sequence === undefined ? null : (
+              <LinkButton
+                label={`Why? ${describeGuarantee(name).violation}`}
+                onPress={() => askWhy({ kind: "outcome", at, sequence }, shard)}
+              >
+                Why?
+              </LinkButton>
+            )}
           </p>
         )}
         {staleText === undefined ? null : <p className={colour}>{staleText}</p>}

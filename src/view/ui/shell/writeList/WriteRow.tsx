@@ -24,11 +24,13 @@ interface WriteRowProps extends RowProps<ListedWrite> {
   readonly outcome: string;
   readonly tone: "lost" | "warning";
   readonly reason: string;
+  /** True if the write is lost or doomed, so that replays can test the causes. */
+  readonly hasCauses?: boolean;
   /** In order of time. "Why?" explains the last one. */
   readonly moments: readonly [NamedMoment, ...NamedMoment[]];
 }
 
-function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowProps) {
+function WriteRow({ write, outcome, tone, reason, hasCauses, moments, onLeave }: WriteRowProps) {
   const services = useServices();
   const isSharded = useViewState((state) => state.sharded !== undefined);
   // A what-if preview is frozen, and a seek would go to the same time in the user's own run.
@@ -40,7 +42,7 @@ function WriteRow({ write, outcome, tone, reason, moments, onLeave }: WriteRowPr
   const explain = (): void => {
     const { at, sequence } = moments.at(-1) ?? moments[0];
     onLeave();
-    services.store.getState().askWhy({ kind: "fact", at, sequence }, shard);
+    services.store.getState().askWhy({ kind: hasCauses ? "outcome" : "fact", at, sequence }, shard);
   };
   const showMoment = async ({ at, sequence }: WriteMoment, label: string): Promise<void> => {
     onLeave();
@@ -103,6 +105,7 @@ export function LostWriteRow({ write, onLeave }: RowProps<LostWrite>) {
       outcome={isAtRisk ? "At risk" : "Lost"}
       tone={isAtRisk ? "warning" : "lost"}
       reason={explainLoss(write)}
+      hasCauses={outcome !== "stranded"}
       moments={lost === undefined ? [acknowledged] : [acknowledged, { ...lost, verb: isAtRisk ? "Replaced" : "Lost" }]}
       onLeave={onLeave}
     />

@@ -18,6 +18,7 @@ import { Toolbar } from "./Toolbar.tsx";
 import { type DiagramRequest, useDiagramContent } from "./useDiagramContent.ts";
 import { AT_PLAYHEAD, useDiagramPosition } from "./useDiagramPosition.ts";
 import { useExplanation } from "./useExplanation.ts";
+import { useOutcomeCauses } from "./useOutcomeCauses.ts";
 import { WhyAnswer } from "./WhyAnswer.tsx";
 import "./spacetime.css";
 
@@ -52,8 +53,11 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   const { store } = services;
   const { askWhy, selectInSpacetime } = store.getState();
   const context = useNarrationContext();
-  const followedId = useViewState(selectDiagramItem);
-  const itemName = useViewState(({ followedItem }) => followedItem?.latest?.payload.name);
+  const causes = useOutcomeCauses();
+  const isSearching = typeof causes === "object" && !causes.isDone;
+  const victim = typeof causes === "object" && causes.isDone ? causes.causes?.victim : undefined;
+  const followedId = useViewState((state) => victim?.item.id ?? selectDiagramItem(state));
+  const itemName = useViewState(({ followedItem }) => (victim?.item ?? followedItem)?.latest?.payload.name);
   const selection = useViewState((state) => state.spacetimeSelection);
   const why = useViewState((state) => state.why);
   const answer = useExplanation();
@@ -65,18 +69,25 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   // Only the heartbeats explain when a timeout begins.
   const showsRoutine = pixelsPerMs !== undefined;
   const request = useMemo(
-    (): DiagramRequest => ({ itemId, until, showsRoutine, pinned: listPinned(target, explanation) }),
-    [itemId, until, showsRoutine, target, explanation],
+    (): DiagramRequest => ({ itemId, victim, until, showsRoutine, pinned: listPinned(target, explanation) }),
+    [itemId, victim, until, showsRoutine, target, explanation],
   );
   const { answer: loaded, problem } = useDiagramContent(request);
-  const content = loaded?.content;
+  const isLoading = loaded === undefined || isSearching || loaded.request.victim !== victim;
+  const content = isLoading ? undefined : loaded.content;
+  const showsVictim = victim !== undefined && itemId !== undefined;
 
   useEffect(() => {
-    if (answer === undefined) return;
+    if (victim !== undefined) move({ ...AT_PLAYHEAD, scope: "item", isWidened: false });
+  }, [victim, move]);
+
+  const hasOwnSubject = isSearching || showsVictim;
+  useEffect(() => {
+    if (answer === undefined || hasOwnSubject) return;
     // During playback, the explained event would scroll away.
     const { isPlaying, virtualNow } = store.getState();
     move({ target: findSubject(answer.question, answer.explanation), ...(isPlaying && { pageEnds: [virtualNow] }) });
-  }, [answer, move, store]);
+  }, [answer, hasOwnSubject, move, store]);
 
   // A link may select something that the diagram does not show.
   const reveal = useEffectEvent((chosen: DiagramSelection): void => {
@@ -114,12 +125,12 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
         onScale={setPixelsPerMs}
         isNarrow={isNarrow}
       />
-      <div className="spacetime-parts">
+      <div className="spacetime-parts" data-causes={causes === undefined ? undefined : ""}>
         {content === undefined ? (
           <p className="spacetime-empty note grow" role="status">
             {problem !== undefined
               ? `The diagram could not be drawn: ${problem}`
-              : loaded === undefined
+              : isLoading
                 ? "Drawing the diagram…"
                 : "There are no steps yet. They appear here after your first write or read."}
           </p>
@@ -127,9 +138,11 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
           <ScrollingFigure
             content={content}
             pixelsPerMs={pixelsPerMs}
-            explanation={explanation}
+            explanation={showsVictim ? undefined : explanation}
             target={target}
-            onScrollBack={() => store.getState().isPlaying && until === undefined && showPages([content.now])}
+            onScrollBack={() =>
+              !showsVictim && store.getState().isPlaying && until === undefined && showPages([content.now])
+            }
             earlier={
               loaded?.hasEarlier && firstAt !== undefined ? (
                 <Button className="spacetime-page" onClick={() => showPages([...pageEnds, firstAt])}>
@@ -152,6 +165,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
             {why && (
               <WhyAnswer
                 answer={answer}
+                causes={causes}
                 context={context}
                 onGo={showReason}
                 onClose={() => askWhy(undefined)}

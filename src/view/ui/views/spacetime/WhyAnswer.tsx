@@ -1,15 +1,17 @@
-/** The explanation of an event: a paragraph, and a list of its steps. Each step leads to its event. */
+/** The explanation of an event: its tested causes or a paragraph, and a list of its steps, which lead to their events. */
 
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { Micros } from "../../../../base/units.ts";
-import type { Explanation, Reason } from "../../../../model/protocol/events/chronicle.ts";
+import type { Reason } from "../../../../model/protocol/events/chronicle.ts";
 import { withNamesAsOf } from "../../../names/shownNames.ts";
 import { formatExplanation } from "../../../narration/events/causalExplanation.ts";
 import { describeClaim } from "../../../narration/events/claimText.ts";
 import type { NarrationContext } from "../../../narration/events/eventText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { CauseList } from "./CauseList.tsx";
 import type { WhyResult } from "./useExplanation.ts";
+import type { CausesResult } from "./useOutcomeCauses.ts";
 
 interface StepsProps {
   readonly reasons: readonly Reason[];
@@ -51,16 +53,13 @@ function Steps({ reasons, context, onGo }: StepsProps) {
   );
 }
 
-function ExplanationText({
-  explanation,
-  context,
-  onGo,
-  onFurther,
-}: { readonly explanation: Explanation } & Pick<WhyAnswerProps, "context" | "onGo" | "onFurther">) {
-  const { searchedBack } = explanation;
+function EventChain({ answer, context, onGo, onFurther }: WhyAnswerProps) {
+  if (answer === undefined) return <p className="note">Tracing the events…</p>;
+  if (answer.explanation === undefined) return <p className="note">No chain of events was found in this run.</p>;
+  const { reason, searchedBack } = answer.explanation;
   return (
     <>
-      <p>{withNamesAsOf(explanation.reason.at, () => formatExplanation(explanation, context))}</p>
+      <Steps reasons={[reason]} context={context} onGo={onGo} />
       {searchedBack === undefined ? null : (
         <p className="note">
           Traced back to {formatClock(searchedBack.to)}. Earlier causes are not shown.
@@ -74,10 +73,6 @@ function ExplanationText({
           )}
         </p>
       )}
-      <details open>
-        <summary className="small-font">Step by step</summary>
-        <Steps reasons={[explanation.reason]} context={context} onGo={onGo} />
-      </details>
     </>
   );
 }
@@ -85,28 +80,35 @@ function ExplanationText({
 interface WhyAnswerProps extends Pick<StepsProps, "context" | "onGo"> {
   /** Undefined until the answer has arrived. */
   readonly answer: WhyResult | undefined;
+  /** Undefined unless the question is about an outcome. */
+  readonly causes: CausesResult | undefined;
   readonly onClose: () => void;
   /** Called to extend the search for causes to before the time where it stopped. */
   readonly onFurther: (before: Micros) => void;
 }
 
 /** Shows why an event happened, or a loading message. */
-export function WhyAnswer({ answer, context, onGo, onClose, onFurther }: WhyAnswerProps) {
+export function WhyAnswer(props: WhyAnswerProps) {
+  const { answer, causes, context, onClose } = props;
+  const explanation = answer?.explanation;
+  const isSearching = typeof causes === "object" && !causes.isDone;
   return (
     <section className="stack pad-y-1" aria-label="Why" aria-live="polite">
       <div className="row wrap justify-between">
         <h3 className="medium">Why?</h3>
         <Button kind="quiet" onClick={onClose}>
-          Close
+          {isSearching ? "Cancel" : "Close"}
         </Button>
       </div>
-      {answer === undefined ? <p className="note">Tracing causes…</p> : null}
-      {answer !== undefined && answer.explanation === undefined ? (
-        <p className="note">No cause was found in this run.</p>
-      ) : null}
-      {answer?.explanation ? (
-        <ExplanationText explanation={answer.explanation} context={context} onGo={onGo} onFurther={onFurther} />
-      ) : null}
+      {causes !== undefined ? (
+        <CauseList result={causes} />
+      ) : (
+        explanation && <p>{withNamesAsOf(explanation.reason.at, () => formatExplanation(explanation, context))}</p>
+      )}
+      <details open={typeof causes !== "object"}>
+        <summary className="small-font">{causes === undefined ? "Step by step" : "Details"}</summary>
+        <EventChain {...props} />
+      </details>
     </section>
   );
 }

@@ -2,6 +2,7 @@
 import { useCallback, useState } from "react";
 import { type Address, clientIds } from "../../../../base/ids.ts";
 import { type Micros, minTime } from "../../../../base/units.ts";
+import type { OutcomeCauses } from "../../../../model/protocol/events/outcomeCauses.ts";
 import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
 import { assembleDiagram, type DiagramSource } from "../../../narration/messageDiagram/assembleDiagram.ts";
 import { selectChronicleSteps } from "../../../narration/messageDiagram/chronicleSelection.ts";
@@ -24,6 +25,8 @@ const MAX_STANDING_CLIENTS = 4;
 export interface DiagramRequest {
   /** The followed item, or undefined for everything. */
   readonly itemId: string | undefined;
+  /** If set, these steps of the item are shown instead of the steps up to the playhead. */
+  readonly victim: OutcomeCauses["victim"];
   /** The time at which the diagram ends, if that is before the playhead. */
   readonly until: Micros | undefined;
   readonly showsRoutine: boolean;
@@ -46,12 +49,13 @@ export interface LoadedDiagram {
 async function loadItem(
   { session, store, frames }: AppServices,
   id: string,
-  until: Micros | undefined,
+  { until, victim }: DiagramRequest,
   limit: number,
 ): Promise<LoadedSteps> {
-  const steps = await session.query("itemSteps", { id, limit, until });
-  const selection = selectItemSteps(steps, frames.latest?.followedItem, createNarrationContext(store.getState));
-  return { selection, hasEarlier: steps.hasEarlier };
+  const steps = victim?.steps ?? (await session.query("itemSteps", { id, limit, until }));
+  const item = victim?.item ?? frames.latest?.followedItem;
+  const selection = selectItemSteps(steps, item, createNarrationContext(store.getState));
+  return { selection, hasEarlier: victim === undefined && steps.hasEarlier };
 }
 
 async function loadEverything(
@@ -89,10 +93,10 @@ export function useDiagramContent(request: DiagramRequest): RunQueryResult<Loade
     ({ isPlaying }) => LIMITS[isPlaying && request.until === undefined ? "playing" : "paused"],
   );
   const query = useCallback(async (): Promise<LoadedDiagram | undefined> => {
-    const { itemId, until } = request;
+    const { itemId } = request;
     const loaded = await (itemId === undefined
       ? loadEverything(services, recentEvents, request, limits)
-      : loadItem(services, itemId, until, limits.rows));
+      : loadItem(services, itemId, request, limits.rows));
     const { config } = services.store.getState();
     if (loaded === undefined || config === undefined) return undefined;
     const { selection, hasEarlier, clients = [] } = loaded;

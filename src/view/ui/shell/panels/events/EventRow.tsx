@@ -1,8 +1,10 @@
 /** One row of the Events panel: a timestamp, a sentence and a button that explains why the event happened. */
+
 import { TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { ClusterEvent, WorldEvent } from "../../../../../model/protocol/events/events.ts";
+import { toWhyQuestion } from "../../../../../model/protocol/events/outcomeCauses.ts";
 import {
   describeEvent,
   getEventImportance,
@@ -67,9 +69,7 @@ export function EventRow({ event, context, isAfterPlayhead }: RowProps) {
       <span>
         {isLossOrViolation(event) ? <LossIcon isWarning={isWarning} /> : null}
         {text}
-        {isExplainable(event) ? (
-          <WhyButton question={{ kind: "fact", at: event.at, sequence: event.sequence }} eventText={text} />
-        ) : null}
+        {isExplainable(event) ? <WhyButton question={toWhyQuestion(event)} eventText={text} /> : null}
       </span>
     </EventLine>
   );

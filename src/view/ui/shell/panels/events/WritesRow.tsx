@@ -1,4 +1,5 @@
 /** One row for writes that were lost together, or for a series of writes with an unknown outcome. */
+import { toWhyQuestion } from "../../../../../model/protocol/events/outcomeCauses.ts";
 import { isAtRisk, type NarrationContext } from "../../../../narration/events/eventText.ts";
 import { describeFeedRow, type FeedRow, getRowEvents } from "../../../../narration/events/feedRows.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
@@ -23,8 +24,7 @@ export function WritesRow({ row, context, isAfterPlayhead }: WritesRowProps) {
       <span>
         {list === "lost" ? <LossIcon isWarning={isWarning} /> : null}
         {text}
-        <WhyButton question={{ kind: "fact", at: first.at, sequence: first.sequence }} eventText={text} />{" "}
-        {/* The list ends at the playhead. */}
+        <WhyButton question={toWhyQuestion(first)} eventText={text} /> {/* The list ends at the playhead. */}
         {isAfterPlayhead ? null : (
           <LinkButton onPress={() => openDialog({ kind: "writes", list })}>
             List all {isWarning ? "writes at risk" : `${list} writes`}

@@ -38,6 +38,24 @@ function RetryOffer({ receipt: { requestId, predatesRestore } }: { readonly rece
   );
 }
 
+/** Leads from a lost write or a stale read to its causes. */
+function CausesLink({ operation }: { readonly operation: FollowedOperation }): ReactNode {
+  const askWhy = useViewState((state) => state.askWhy);
+  const shard = useViewState(({ followedItem }) => followedItem?.shard);
+  const { success } = operation;
+  const isBad = operation.kind === "read" ? operation.missed : operation.fate === "lost" || operation.fate === "atRisk";
+  if (success === undefined || !isBad) return null;
+  return (
+    <LinkButton
+      isStandalone
+      label={`Why? ${describeOperation(operation)}`}
+      onPress={() => askWhy({ kind: "outcome", ...success }, shard)}
+    >
+      Why?
+    </LinkButton>
+  );
+}
+
 interface OperationRowProps {
   readonly operation: FollowedOperation;
   readonly replicaCount: number;
@@ -57,14 +75,20 @@ function OperationRow({ operation, replicaCount }: OperationRowProps): ReactNode
       <span className={`push-right ${tone}`}>{text}</span>
     </>
   );
-  if (receipt === undefined) return <li className="write-operation row wrap">{line}</li>;
   return (
     <li>
-      <details>
-        <summary className="write-operation row wrap full-width">{line}</summary>
-        <ReceiptDetails receipt={receipt} />
-      </details>
-      {receipt.outcome === "unknown" ? <RetryOffer receipt={receipt} /> : null}
+      <div className="row items-start">
+        {receipt === undefined ? (
+          <div className="write-operation row wrap grow">{line}</div>
+        ) : (
+          <details className="grow">
+            <summary className="write-operation row wrap full-width">{line}</summary>
+            <ReceiptDetails receipt={receipt} />
+          </details>
+        )}
+        <CausesLink operation={operation} />
+      </div>
+      {receipt?.outcome === "unknown" ? <RetryOffer receipt={receipt} /> : null}
     </li>
   );
 }

@@ -5,6 +5,7 @@
 
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { WhyQuestion } from "../../../../../model/protocol/events/chronicle.ts";
+import { toWhyQuestion } from "../../../../../model/protocol/events/outcomeCauses.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";
@@ -31,7 +32,7 @@ export function buildRollbackQuery(
     ({ fact }) =>
       fact.kind === "writeLost" && fact.version.term === entry.term && fact.version.logIndex === entry.logIndex,
   );
-  if (loss !== undefined) return { kind: "fact", at: loss.at, sequence: loss.sequence };
+  if (loss !== undefined) return toWhyQuestion(loss);
   return { kind: "unapplied", at: frame.virtualNow, replicaId: leader, version: entry, id: "" };
 }
 

@@ -21,13 +21,14 @@ function StepButton({
 
 /** The story of a run as a headline, with a button for the next step. */
 export function StoryHeadline({ story }: { readonly story: Story }) {
-  const { headline, reason, secondaryButton, question, button, note } = story;
+  const { headline, reason, secondaryButton, causesButton, question, button, note } = story;
   usePublishStory(story);
   return (
     <div className="headline stack justify-start grow scroll-y">
       <h2 className="headline-sentence bold balanced">{headline}</h2>
       <p className="headline-reason">
-        {reason} {secondaryButton === undefined ? null : <StepButton step={secondaryButton} className="link-button" />}
+        {reason} {secondaryButton === undefined ? null : <StepButton step={secondaryButton} className="link-button" />}{" "}
+        {causesButton && button?.action.kind !== "why" && <StepButton step={causesButton} className="link-button" />}
       </p>
       {question === undefined ? null : <p className="strong">{question}</p>}
       {button === undefined ? null : <StepButton step={button} className="button" />}

@@ -40,7 +40,7 @@ interface StoryLayoutProps {
 /** A story with its next step. On a phone, the sentence is above the stage and the button below it. */
 export function StoryLayout({ story, footer, fallback, isOfSearch = false }: StoryLayoutProps) {
   const services = useServices();
-  const { headline, reason, secondaryButton, question, button: step, note, alternativeButton } = story;
+  const { headline, reason, secondaryButton, causesButton, question, button: step, note, alternativeButton } = story;
   // Such a note only points to the search panel's tabs, which are in sight.
   const isNoteRedundant = isOfSearch && step === undefined && alternativeButton === undefined;
   const linkTo = (button: StoryButton | undefined) =>
@@ -59,6 +59,7 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
           <p className="steps-reason">
             {reason}
             {linkTo(secondaryButton)}
+            {step?.action.kind === "why" && fallback === undefined ? null : linkTo(causesButton)}
           </p>
         </WhatIfAnswer>
       </div>

@@ -1,0 +1,55 @@
+/** `sim --why`: finds the causes of a run's first lost write, or else of its first violation or stale read. */
+import { datasetByName } from "../data/datasets/dataset.ts";
+import type { Scenario } from "../data/scenarios/scenario.ts";
+import { findCauses } from "../model/causes/findCauses.ts";
+import { findFirstOutcome } from "../model/causes/outcome.ts";
+import { Replayer, type Work } from "../model/causes/replayer.ts";
+import { throttleCheck } from "../model/cluster/run.ts";
+import { Timeline } from "../model/history/checkpointTimeline.ts";
+import { MODEL_VERSION } from "../model/protocol/config/config.ts";
+import { NO_CAUSES_WITH_SHARDS, type OutcomeCauses } from "../model/protocol/events/outcomeCauses.ts";
+import { TerminalProgress } from "./runSeeds.ts";
+
+const EVENTS_PER_PROGRESS_CHECK = 5_000;
+
+export interface RunExplanation {
+  /** Each cause appears once: as the position of its action if it has one, or else as its option. Absent with shards. */
+  readonly causes?: { readonly actions: readonly number[]; readonly settings: readonly string[] };
+  readonly paragraphs: readonly string[];
+}
+
+function searchRun({ config, commands, until }: Scenario): OutcomeCauses | undefined {
+  const dataset = datasetByName(config.workload.dataset);
+  const replayer = new Replayer(new Timeline({ modelVersion: MODEL_VERSION, config, commands }, dataset), dataset);
+  replayer.shouldPause = throttleCheck(() => true, EVENTS_PER_PROGRESS_CHECK);
+  const search = function* (): Work<OutcomeCauses | undefined> {
+    const outcome = yield* findFirstOutcome(replayer, until);
+    return outcome && (yield* findCauses(replayer, outcome, until));
+  };
+  const [work, progress] = [search(), new TerminalProgress(process.stderr)];
+  let step = work.next();
+  for (; !step.done; step = work.next()) progress.update(() => `Testing causes: replay ${replayer.replayCount + 1}`);
+  progress.end();
+  return step.value;
+}
+
+export function explainRun(scenario: Scenario): RunExplanation {
+  if (scenario.config.shards !== undefined)
+    return { paragraphs: [`${NO_CAUSES_WITH_SHARDS} Use --trace, or open the scenario in the app.`] };
+  const { causes = [], caveats = [], method = [], summary } = searchRun(scenario) ?? {};
+  const positions = causes.map(({ command }) => scenario.actionPositions[command ?? -1]);
+  const rows = causes.map(({ text, option, finding }, index) => {
+    const position = positions[index];
+    return `- ${text} (${position === undefined ? option : `actions[${position}]`}). ${finding}`;
+  });
+  return {
+    causes: {
+      actions: [...new Set(positions.filter((position) => position !== undefined))].sort((a, b) => a - b),
+      settings: causes.flatMap(({ option }, index) => (positions[index] === undefined && option) || []),
+    },
+    paragraphs: [
+      summary ?? "There is nothing to explain: no write was lost, no read was stale, and no guarantee was violated.",
+      ...[rows, caveats, method].flat(),
+    ],
+  };
+}

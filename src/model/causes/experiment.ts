@@ -1,0 +1,159 @@
+/** Replays an episode with some of its candidates removed, and judges each replay. */
+import { addTime, type Micros, maxTime } from "../../base/units.ts";
+import { configAfterCommand } from "../cluster/configAfterCommand.ts";
+import { currentClusterConfig } from "../cluster/membership.ts";
+import type { Run } from "../cluster/run.ts";
+import type { ClusterState } from "../cluster/state.ts";
+import { copyRun } from "../history/copyRun.ts";
+import { withAdjustedScript } from "../history/script.ts";
+import { monitorOf } from "../observers/monitor.ts";
+import { computeLosses } from "../observers/writes/lostWrites.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../protocol/config/config.ts";
+import { isSetting } from "../protocol/config/settingParts.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import type { RunInputs } from "../protocol/session.ts";
+import { type ActionCandidate, listActionCandidates, removeActions } from "./actionCandidates.ts";
+import type { Episode } from "./episode.ts";
+import { LOSS, type Outcome, OutcomeWatcher } from "./outcome.ts";
+import type { Replayer, Work } from "./replayer.ts";
+import { type Concern, fixSettings, listWeakSettings, type WeakSetting } from "./weakSettings.ts";
+
+/** `index` is that of the command that chose the setting, if one did. */
+export type Candidate = ActionCandidate | (WeakSetting & { readonly index: number | undefined });
+
+export function isAction(candidate: Candidate): candidate is ActionCandidate {
+  return "command" in candidate;
+}
+
+/** What happened to the clients' writes since the episode began. */
+export interface WriteCounts {
+  readonly lost: number;
+  readonly failed: number;
+  /** The failed writes that got no answer. */
+  readonly timedOut: number;
+}
+
+export interface Trial extends WriteCounts {
+  readonly inputs: RunInputs;
+  readonly hasOutcome: boolean;
+  readonly isAnswered: boolean;
+}
+
+function countWrites(state: ClusterState): WriteCounts {
+  const monitor = monitorOf(state);
+  const { writes } = monitor.requests;
+  return {
+    lost: computeLosses(state, monitor).count,
+    failed: writes.reduce((sum, { counts }) => sum + counts.failed + counts.skipped, 0),
+    timedOut: writes.reduce((sum, { unknown }) => sum + unknown, 0),
+  };
+}
+
+/**
+ * The writes whose loss counts as the outcome. Which write of the other traffic is caught depends on milliseconds, so
+ * any write counts that was lost with it in the same term.
+ */
+function listFellowVictims({ victim }: Outcome, { run: { state }, watcher }: Episode): readonly RequestId[] {
+  if (!hasLeader(state.config.cluster) || state.writes.some(({ requestId }) => requestId === victim)) return [];
+  const losses = watcher.listLosses();
+  return [...losses].flatMap(([requestId, term]) => (victim && term === losses.get(victim) ? requestId : []));
+}
+
+export class Experiment {
+  /** The settings first, then the actions in order of time. */
+  readonly candidates: readonly Candidate[];
+  /** The time at which replays are judged. It leaves a delayed outcome time to happen, and requests time to fail. */
+  readonly end: Micros;
+  readonly #replayer: Replayer;
+  readonly #outcome: Outcome;
+  readonly #episode: Episode;
+  readonly #start: Run;
+  readonly #config: RunConfig;
+  readonly #concern: Concern;
+  readonly #fellowVictims: readonly RequestId[];
+  readonly #trials = new Map<string, Trial>();
+
+  /** `start` is the run at the episode's start. */
+  constructor(replayer: Replayer, outcome: Outcome, episode: Episode, start: Run) {
+    const { config } = start.state;
+    const grace = addTime(config.workload.clientTimeout, config.cluster.electionTimeout.max);
+    this.end = maxTime(episode.end, addTime(episode.outcomeAt, grace));
+    this.#replayer = replayer;
+    this.#outcome = outcome;
+    this.#episode = episode;
+    this.#start = start;
+    this.#config = { ...config, cluster: currentClusterConfig(start.state) };
+    this.#fellowVictims = outcome.guarantee === LOSS ? listFellowVictims(outcome, episode) : [];
+    const actions = listActionCandidates(replayer.timeline.inputs, start.state, episode.executed, this.end);
+    const hasWrongClock = !hasLeader(config.cluster) && actions.some(({ command }) => command.kind === "clock");
+    this.#concern = { guarantee: outcome.guarantee, hasWrongClock };
+    this.candidates = [...this.#listSettings(), ...actions];
+  }
+
+  /** The settings that are weak at some time from the episode's start until its outcome. */
+  #listSettings(): readonly Candidate[] {
+    const { commands, config: initialConfig } = this.#replayer.timeline.inputs;
+    const pastCount = this.#start.commands.length;
+    const settings = new Map<string, Candidate>();
+    const adopt = (config: RunConfig, index: number | undefined, isPast: boolean): RunConfig => {
+      const weakSettings = listWeakSettings(config, this.#concern);
+      for (const option of settings.keys())
+        if (isPast && !weakSettings.some((setting) => setting.option === option)) settings.delete(option);
+      for (const setting of weakSettings)
+        if (!settings.has(setting.option)) settings.set(setting.option, { ...setting, index });
+      return config;
+    };
+    let config = adopt(initialConfig, undefined, true);
+    for (const [index, { at, command }] of commands.entries()) {
+      // A membership change may have scaled the quorums.
+      if (index === pastCount) config = adopt(this.#config, undefined, true);
+      if (at < this.#episode.outcomeAt && (isSetting(command) || command.kind === "leftOut"))
+        config = adopt(configAfterCommand(config, command), index, index < pastCount);
+    }
+    return [...settings.values()];
+  }
+
+  /** What happened to the writes in `run` since the episode began. */
+  countSinceStart({ state }: Run): WriteCounts {
+    const [before, after] = [countWrites(this.#start.state), countWrites(state)];
+    const since = (name: keyof WriteCounts): number => Math.max(0, after[name] - before[name]);
+    return { lost: since("lost"), failed: since("failed"), timedOut: since("timedOut") };
+  }
+
+  /** Replays the episode without the `removed` actions, and with the `removed` settings made safe. */
+  *run(removed: readonly Candidate[]): Work<Trial> {
+    const key = this.candidates.map((candidate) => Number(removed.includes(candidate))).join("");
+    const trial = this.#trials.get(key) ?? (yield* this.#judge(this.#buildInputs(removed)));
+    this.#trials.set(key, trial);
+    return trial;
+  }
+
+  #buildInputs(removed: readonly Candidate[]): RunInputs {
+    const { inputs } = this.#replayer.timeline;
+    const start = { at: this.#episode.start, pastCount: this.#start.commands.length, config: this.#config };
+    const [actions, removedActions] = [this.candidates.filter(isAction), removed.filter(isAction)];
+    const remaining = removeActions(inputs.commands, start, actions, removedActions, this.#episode.executed);
+    const options = this.candidates.flatMap((candidate) =>
+      removed.includes(candidate) && !isAction(candidate) ? candidate.option : [],
+    );
+    const commands = [
+      ...inputs.commands.slice(0, start.pastCount),
+      ...fixSettings(remaining, start, this.#concern, options),
+    ];
+    return { ...inputs, commands: withAdjustedScript({ ...inputs, commands }) };
+  }
+
+  *#judge(inputs: RunInputs): Work<Trial> {
+    const run = copyRun(this.#start, this.#replayer.dataset);
+    const watcher = new OutcomeWatcher(run.state, this.#outcome);
+    yield* this.#replayer.advance(run, this.end, inputs);
+    this.#replayer.replayCount += 1;
+    const [counts, losses] = [this.countSinceStart(run), watcher.listLosses()];
+    // Of writes that all replicas once had, the monitor knows only how many are doomed.
+    const wasSettled = this.#outcome.guarantee === LOSS && (this.#episode.watcher.endedAt ?? 0) <= this.#episode.start;
+    const hasOutcome =
+      watcher.hasOutcome() || this.#fellowVictims.some((id) => losses.has(id)) || (wasSettled && counts.lost > 0);
+    return { ...counts, inputs, hasOutcome, isAnswered: watcher.endedAt !== undefined };
+  }
+}

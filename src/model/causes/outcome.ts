@@ -1,0 +1,135 @@
+/** What a search is about, and how to tell whether a run has it. */
+import { addTime, type Micros, micros, seconds } from "../../base/units.ts";
+import type { ClusterState } from "../cluster/state.ts";
+import { addObserver } from "../observers/combineObservers.ts";
+import { monitorOf } from "../observers/monitor.ts";
+import { computeLosses } from "../observers/writes/lostWrites.ts";
+import type { ClusterEvent } from "../protocol/events/events.ts";
+import type { OutcomeEvent } from "../protocol/events/outcomeCauses.ts";
+import type { VerdictName } from "../protocol/guarantees/verdict.ts";
+import type { RequestId } from "../protocol/replication/log.ts";
+import type { Replayer, Work } from "./replayer.ts";
+
+export interface Outcome {
+  /** A lost write violates `AcknowledgedWritesKept`, and a stale read `FreshReads`, whether or not they were guaranteed. */
+  readonly guarantee: VerdictName;
+  /** The time of the event in question. For a read, the time at which it began. */
+  readonly at: Micros;
+  /** The lost write or the offending read. */
+  readonly victim?: RequestId | undefined;
+  readonly itemId?: string | undefined;
+}
+
+export const LOSS: VerdictName = "AcknowledgedWritesKept";
+
+const CHECKPOINT_INTERVAL = seconds(1);
+
+/** Observes one copy of a run from its present moment on. */
+export class OutcomeWatcher {
+  /** The item that the victim reads, once it has been sent. */
+  readItemId: string | undefined;
+  /** Undefined until the victim has been answered or acknowledged. */
+  endedAt: Micros | undefined;
+  readonly #state: ClusterState;
+  readonly #outcome: Outcome;
+  readonly #reportedLosses = new Map<RequestId, number>();
+  /** The guarantee's number of violations before and after the events that count: the victim's answer, or else all. */
+  #countBefore: number;
+  #countAfter: number | undefined;
+
+  constructor(state: ClusterState, outcome: Outcome) {
+    this.#state = state;
+    this.#outcome = outcome;
+    this.#countBefore = this.#countViolations();
+    const endAnswer = (): void => {
+      if (this.endedAt !== undefined) this.#countAfter ??= this.#countViolations();
+    };
+    addObserver(state, {
+      replica: endAnswer,
+      client: endAnswer,
+      onSend: ({ message }) => {
+        if (message.kind === "readRequest" && message.requestId === outcome.victim && message.question.kind === "get")
+          this.readItemId = message.question.id;
+      },
+      fact: ({ fact, at }) => {
+        if (fact.kind === "writeLost") this.#reportedLosses.set(fact.requestId, fact.version.term);
+        if ((fact.kind !== "answered" && fact.kind !== "writeAcknowledged") || fact.requestId !== outcome.victim)
+          return;
+        this.endedAt = at;
+        this.#countBefore = this.#countViolations();
+      },
+    });
+  }
+
+  /** The terms of the writes that were lost while it watched, or are doomed now, by request. */
+  listLosses(): ReadonlyMap<RequestId, number> {
+    const { doomed } = computeLosses(this.#state, monitorOf(this.#state));
+    return new Map([
+      ...this.#reportedLosses,
+      ...[...doomed].map((write) => [write.requestId, write.version.term] as const),
+    ]);
+  }
+
+  hasOutcome(): boolean {
+    const { guarantee, victim } = this.#outcome;
+    if (victim !== undefined && guarantee === LOSS) return this.listLosses().has(victim);
+    if (victim !== undefined && this.endedAt === undefined) return false;
+    return (this.#countAfter ?? this.#countViolations()) > this.#countBefore;
+  }
+
+  #countViolations(): number {
+    return monitorOf(this.#state).verdicts?.statuses.get(this.#outcome.guarantee)?.count ?? 0;
+  }
+}
+
+function toRequestOutcome({ fact, at }: ClusterEvent): Outcome | undefined {
+  if (fact.kind === "writeLost") return { guarantee: LOSS, at, victim: fact.requestId, itemId: fact.id };
+  if (fact.kind === "writeAcknowledged")
+    return { guarantee: LOSS, at, victim: fact.requestId, itemId: fact.operation.id };
+  if (fact.kind !== "answered" || fact.question !== "get") return undefined;
+  return { guarantee: "FreshReads", at: micros(at - fact.latency), victim: fact.requestId };
+}
+
+/** Undefined if the run has no such event, or if the event stands for no outcome. */
+export function* identifyOutcome(replayer: Replayer, { at, sequence }: OutcomeEvent): Work<Outcome | undefined> {
+  const run = yield* replayer.restore(micros(at - 1));
+  const events: ClusterEvent[] = [];
+  addObserver(run.state, { fact: (event) => event.sequence <= sequence && events.push(event) });
+  yield* replayer.advance(run, addTime(at, micros(1)));
+  const event = events.pop();
+  if (event?.sequence !== sequence) return undefined;
+  if (event.fact.kind !== "verdictBroken") return toRequestOutcome(event);
+  const { name: guarantee, item: itemId } = event.fact;
+  // A violation is reported right after the loss or the answer that it judges.
+  const judged = events.findLast(({ fact }) => fact.kind === (guarantee === LOSS ? "writeLost" : "answered"));
+  const request = judged && toRequestOutcome(judged);
+  if (request !== undefined) return { ...request, guarantee };
+  const write = guarantee === LOSS ? [...computeLosses(run.state, monitorOf(run.state)).doomed].at(-1) : undefined;
+  return { guarantee, at, victim: write?.requestId, itemId: write?.operation.id ?? itemId };
+}
+
+/** Replays the run until `end`, and leaves checkpoints. Finds its first lost write, or else its first violation. */
+export function* findFirstOutcome(replayer: Replayer, end: Micros): Work<Outcome | undefined> {
+  const run = yield* replayer.restore(micros(-1));
+  let firstLoss: Outcome | undefined;
+  let firstViolation: ClusterEvent | undefined;
+  addObserver(run.state, {
+    fact: (event) => {
+      if (event.fact.kind === "writeLost") firstLoss ??= toRequestOutcome(event);
+      if (event.fact.kind !== "verdictBroken") return;
+      // A stale read violates several guarantees at once.
+      if (firstViolation === undefined || (event.at === firstViolation.at && event.fact.name === "FreshReads"))
+        firstViolation = event;
+    },
+  });
+  for (let at = micros(0); at < end && firstLoss === undefined; ) {
+    at = micros(Math.min(end, at + CHECKPOINT_INTERVAL));
+    yield* replayer.advance(run, at);
+    replayer.timeline.checkpointIfDue(run);
+  }
+  const { doomed } = computeLosses(run.state, monitorOf(run.state));
+  const [write] = [...doomed].sort((a, b) => a.acknowledgedAt - b.acknowledgedAt);
+  if (write !== undefined && write.acknowledgedAt < (firstLoss?.at ?? end))
+    return { guarantee: LOSS, at: write.acknowledgedAt, victim: write.requestId, itemId: write.operation.id };
+  return firstLoss ?? (firstViolation && (yield* identifyOutcome(replayer, firstViolation)));
+}

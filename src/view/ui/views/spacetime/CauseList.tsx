@@ -1,0 +1,59 @@
+/** The causes of a lost write, a stale read or a violation: one sentence, then what each replay showed. */
+import type { ReactNode } from "react";
+import type { Micros } from "../../../../base/units.ts";
+import type { TestedCause } from "../../../../model/protocol/events/outcomeCauses.ts";
+import { rewriteRun } from "../../../controllers/runLifecycle.ts";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { type AppServices, useServices } from "../../shared/hooks/appContext.ts";
+import type { CausesResult } from "./useOutcomeCauses.ts";
+
+async function openReplay(services: AppServices, { text, finding, inputs }: TestedCause, at: Micros): Promise<void> {
+  const describe = (branch: string): string => `${text}. ${finding} The earlier run is kept as “${branch}”.`;
+  const replay = { inputs, at, name: `Replay without the cause “${text}”`, isReplay: true, describe };
+  await rewriteRun(
+    services,
+    () => replay,
+    () => services.session.pause(),
+  );
+}
+
+export function CauseList({ result }: { readonly result: CausesResult }): ReactNode {
+  const services = useServices();
+  if (typeof result === "string") return <p>{result}</p>;
+  // A screen reader would announce every change of the count.
+  if (!result.isDone)
+    return (
+      <p className="note">
+        Replaying the run without each possible cause…<span aria-hidden="true"> Replay {result.replayCount + 1}.</span>
+      </p>
+    );
+  if (result.causes === undefined)
+    return <p>There are no causes to test, because a replay does not show this outcome.</p>;
+  const { summary, causes, caveats, method, end } = result.causes;
+  return (
+    <>
+      <p className="strong">{summary}</p>
+      <ul>
+        {causes.map((cause) => (
+          <li key={`${cause.command} ${cause.option}`} className="border-above pad-y-1">
+            <p>{cause.text}.</p>
+            <p className="row wrap justify-between">
+              <span className="muted">{cause.finding}</span>
+              <LinkButton
+                isStandalone
+                label={`Open this replay. ${cause.text}. ${cause.finding}`}
+                onPress={() => openReplay(services, cause, end)}
+              >
+                Open this replay
+              </LinkButton>
+            </p>
+          </li>
+        ))}
+      </ul>
+      {caveats.map((caveat) => (
+        <p key={caveat}>{caveat}</p>
+      ))}
+      <p className="note">{method}</p>
+    </>
+  );
+}

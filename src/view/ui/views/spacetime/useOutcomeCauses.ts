@@ -1,0 +1,46 @@
+/** Searches for the causes of the outcome that the page asks about, until the answer arrives or the question changes. */
+import { useEffect, useState } from "react";
+import { errorMessage } from "../../../../base/formatText.ts";
+import { type CauseSearchState, NO_CAUSES_WITH_SHARDS } from "../../../../model/protocol/events/outcomeCauses.ts";
+import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
+import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+
+/** A text says why there is no search. */
+export type CausesResult = CauseSearchState | string;
+
+function whyNoSearch(state: ViewState): string | undefined {
+  if (hasOpenQuestion(state))
+    return "The causes would give away an answer. They appear after the lesson's last question.";
+  if (isPuzzleOpen(state)) return "Causes are not shown in a puzzle, because they could give away its solution.";
+  return state.sharded === undefined ? undefined : NO_CAUSES_WITH_SHARDS;
+}
+
+/** Undefined unless the page asks about an outcome. */
+export function useOutcomeCauses(): CausesResult | undefined {
+  const { session } = useServices();
+  const question = useViewState(({ why }) => (why?.kind === "outcome" ? why : undefined));
+  const obstacle = useViewState(whyNoSearch);
+  const [result, setResult] = useState<CausesResult>();
+  // Looking further back in the chain of events asks about the same outcome.
+  const { at, sequence } = question ?? {};
+  useEffect(() => {
+    if (at === undefined || sequence === undefined || obstacle !== undefined) return undefined;
+    let isCancelled = false;
+    const search = async (): Promise<void> => {
+      const next = await session
+        .query("causes", { at, sequence })
+        .catch((error: unknown) => `The causes could not be tested: ${errorMessage(error)}`);
+      if (isCancelled) return;
+      setResult(next);
+      if (typeof next !== "string" && !next.isDone) await search();
+    };
+    void search();
+    return () => {
+      isCancelled = true;
+      setResult(undefined);
+    };
+  }, [session, at, sequence, obstacle]);
+  return question && (obstacle ?? result ?? { isDone: false, replayCount: 0 });
+}
