@@ -2,8 +2,8 @@
  * `npm run bench` prints the median of several runs for each benchmark, with a calibration score. Judge a change by
  * ratios on one machine, never by absolute times. Optional arguments:
  *
- * - `headless`, `memory`, `comlink`, `page`, `seek`, `following`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`,
- *   `drill-50`, `drill-200`, `texts`, `texts-page`: run only these benchmarks.
+ * - `headless`, `memory`, `comlink`, `page`, `seek`, `following`, `causes`, `search`, `hnsw`, `map`, `link`, `phones`,
+ *   `drill`, `drill-50`, `drill-200`, `texts`, `texts-page`: run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
  * - `drill-against DIR`: compare the speed of drills with another checkout, which must be built.
@@ -13,6 +13,7 @@
  * - `numbers DIST`: measure the cost of dragging each what-if value in the lessons.
  */
 
+import { benchmarkCauses } from "./causes.ts";
 import { benchmarkComlink } from "./comlink.ts";
 import { benchmarkAgainstCheckout } from "./compareCheckouts.ts";
 import { benchmarkDownloads } from "./downloads.ts";
@@ -42,6 +43,7 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   page: benchmarkPage,
   seek: benchmarkSeeking,
   following: benchmarkFollowing,
+  causes: benchmarkCauses,
   search: benchmarkSearch,
   texts: benchmarkTextEmbedding,
   "texts-page": benchmarkTextImport,
