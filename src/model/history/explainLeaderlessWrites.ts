@@ -1,9 +1,6 @@
-/**
- * Explains why an acknowledged write is lost, or missing on a replica, in a leaderless cluster. The last step names the
- * settings that would have prevented it (`leaderlessRemedies.ts`).
- */
+/** Explains why an acknowledged write is lost, or missing on a replica, in a leaderless cluster. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { addTime, type Micros, micros, millis } from "../../base/units.ts";
+import { addTime, type Micros, micros } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
@@ -22,7 +19,6 @@ import {
   lostStep,
 } from "./explainSilence.ts";
 import { type AcceptedWrite, ItemHistory, isSameWrite } from "./leaderlessItemHistory.ts";
-import { copyRemedies, remedyStep, stampRemedies } from "./leaderlessRemedies.ts";
 
 /** A step about the stamp that a coordinator gave to a write, and the command that had set the coordinator's clock. */
 function stampedStep(
@@ -42,11 +38,6 @@ function stampedStep(
   return { claim, event, because: [factStep(history, clockEvent, "commandDone")] };
 }
 
-/** True if a write's stamp differs from the true time by over 1 ms, because the clock of some coordinator was wrong. */
-function hasSkewedStamp({ event, write: { version } }: AcceptedWrite): boolean {
-  return Math.abs((version.stamp?.at ?? event.at) - event.at) > millis(1);
-}
-
 /** Steps that explain why an older write won against `version`: how both writes got their stamps. */
 function explainStampInversion(
   item: ItemHistory,
@@ -57,18 +48,10 @@ function explainStampInversion(
   const { history, id } = item;
   const [newerWrite, olderWrite] = [item.findAcceptedWrite(version), item.findAcceptedWrite(rivalVersion)];
   const holders = item.holders(rivalVersion, at);
-  const cluster = newerWrite?.event.leaderlessEffects?.cluster;
-  const writeQuorum = olderWrite?.event.leaderlessEffects?.cluster.writeQuorum;
-  const isWrong = [newerWrite, olderWrite].some((write) => write !== undefined && hasSkewedStamp(write));
-  const remedies =
-    cluster === undefined || writeQuorum === undefined
-      ? []
-      : stampRemedies(cluster, version.stamp?.coordinator, writeQuorum, isWrong);
   return [
     { claim: { kind: "outstamped", id, where: holders }, event: newerWrite?.event, because: [] },
     stampedStep(history, "older", rivalVersion, olderWrite),
     stampedStep(history, "newer", version, newerWrite),
-    ...remedyStep(remedies),
   ];
 }
 
@@ -152,15 +135,10 @@ export function explainLeaderlessLoss(
   const acknowledgedIn = item.acknowledged(version, event.at);
   const formerHolders = item.onceHeldBy(version, event.at);
   const diskLossSteps = formerHolders.flatMap((replica) => diskLostStep(history, replica, event.at));
-  const { cluster } = write.event.leaderlessEffects ?? {};
-  const coordinator = version.stamp?.coordinator;
   return [
     replicatedStep(history, acknowledgedIn, id, version),
     ...copiesLostStep(item, write, event.at),
     ...diskLossSteps,
-    ...remedyStep(
-      cluster === undefined || coordinator === undefined ? [] : copyRemedies(cluster, coordinator, formerHolders),
-    ),
   ];
 }
 
@@ -205,11 +183,7 @@ export function explainResurrection(
     "groups" in command ? command.groups.some((group) => group.includes(source)) : command.replicaId === source,
   );
   const claim = { kind: "cameBack", id, from: source, tombstoneGrace } as const;
-  return [
-    { claim, event: restoreEvent ?? event, message, because: [] },
-    factStep(history, outageEvent, "commandDone"),
-    ...remedyStep([{ kind: "longerMemory" }]),
-  ];
+  return [{ claim, event: restoreEvent ?? event, message, because: [] }, factStep(history, outageEvent, "commandDone")];
 }
 
 /** The replica of the command that `event` reports; undefined without such a command. */

@@ -1,12 +1,11 @@
 /**
- * Suggests settings that would have prevented a lost write or a stale read in a leaderless cluster, where the other
- * settings allow them. Regional quorums cap W and R at the smallest region's size, and do not see other regions'
- * writes.
+ * Suggests settings that would have prevented a stale read in a leaderless cluster, where the other settings allow
+ * them. Regional quorums cap W and R at the smallest region's size, and do not see other regions' writes.
  */
 
 import { type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
-import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Remedy } from "../protocol/leaderless/leaderlessChronicle.ts";
 import { findQuorumRegion } from "../protocol/replication/quorumRules.ts";
 import { findSmallestQuorum } from "../protocol/replication/quorumSizes.ts";
@@ -59,37 +58,6 @@ export function readRemedies(
   // Blocking read repair leaves the write on W replicas. The second read only has to ask one of those.
   if (doQuorumsOverlap) return [{ kind: "blockingRepair", replicas: undefined }];
   return wide.length === 0 ? [] : [{ kind: "blockingRepair", replicas: quorumReplicas.length }];
-}
-
-/** Settings that would have given the newer of two writes the later stamp. `writeQuorum` was W for the older write. */
-export function stampRemedies(
-  cluster: ClusterConfig,
-  coordinator: ReplicaId | undefined,
-  writeQuorum: number,
-  isClockWrong: boolean,
-): readonly Remedy[] {
-  const doQuorumsOverlap =
-    findSmallestQuorum(cluster, writeQuorum) + findSmallestQuorum(cluster, cluster.readQuorum) > cluster.replicaCount;
-  // A coordinator that asks only its own region does not hear of writes that another region accepted.
-  const canHear = quorumReplicasFor(cluster, coordinator).length === cluster.replicaCount;
-  const isAsked = asksBeforeWriting(cluster) && doQuorumsOverlap;
-  const canAsk = canHear && !isAsked && (doQuorumsOverlap || overlapRemedy(cluster, cluster.replicaCount).length > 0);
-  return [
-    ...(isClockWrong ? [{ kind: "rightClocks" } as const] : []),
-    ...(canAsk ? [{ kind: "askBeforeWriting", quorumsOverlap: !doQuorumsOverlap } as const] : []),
-  ];
-}
-
-/** Suggests a W that is one higher than the number of replicas in `formerHolders`, whose disks lost the write. */
-export function copyRemedies(
-  cluster: ClusterConfig,
-  coordinator: ReplicaId,
-  formerHolders: readonly ReplicaId[],
-): readonly Remedy[] {
-  const quorumReplicas = quorumReplicasFor(cluster, coordinator);
-  const writeQuorum = quorumReplicas.filter((id) => formerHolders.includes(id)).length + 1;
-  const canBe = writeQuorum > 1 && writeQuorum <= Math.min(quorumReplicas.length, maxQuorum(cluster));
-  return canBe && findSmallestQuorum(cluster, writeQuorum) === writeQuorum ? [{ kind: "moreCopies", writeQuorum }] : [];
 }
 
 /** The last step of an explanation, which names the settings that would have helped; empty without any. */

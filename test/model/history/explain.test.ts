@@ -227,17 +227,11 @@ describe("why", () => {
       expect(told).toContainEqual(expect.stringMatching(/is elected leader in term \d+ with 2 votes$/));
     });
 
-    it("in a paragraph that names the product first and says each cause once", () => {
+    it("the paragraph only states the loss, because a chain of events may omit its causes", () => {
       const { at, sequence } = firstLoss();
-      const paragraph = formatExplanation(explained(lost, { kind: "fact", at, sequence }), named);
-      expect(paragraph).toMatch(
-        /^The acknowledged write of [A-Z][^(]+ \(p-\d{3}\) is lost, because c1 received the acknowledgement after \d+ ms/,
+      expect(formatExplanation(explained(lost, { kind: "fact", at, sequence }), named)).toMatch(
+        /^The acknowledged write of [A-Z][^(]+ \(p-\d{3}\) is lost: entry \d+ of term 1\.$/,
       );
-      expect(paragraph).toContain("c1 received it because r1 needed no other replica.");
-      expect(paragraph.match(/You partitioned the network|you partitioned the network/g)).toHaveLength(1);
-      expect(paragraph.match(/p-\d{3}/g)).toHaveLength(1);
-      const clauses = paragraph.replace(/\.$/, "").split(/\. |; |, because | because /);
-      expect(new Set(clauses).size).toBe(clauses.length);
     });
 
     it("a write got no answer: in one sentence", () => {
@@ -250,13 +244,11 @@ describe("why", () => {
 
   describe("replication messages were lost on several links", () => {
     const command = (at: number, one: TimedCommand["command"]): TimedCommand => ({ at: millis(at), command: one });
-    /** The paragraphs about the writes that this asynchronous run loses. */
+    /** The steps for each write that this asynchronous run loses. */
     const losses = (until: Micros, commands: readonly TimedCommand[]) => {
       const written = chronicleOf({ until, cluster: { mode: "asynchronous" }, commands });
       const facts = written.events.flatMap(({ facts }) => facts).filter(({ fact }) => fact.kind === "writeLost");
-      return facts.map(({ at, sequence }) =>
-        formatExplanation(explained(written, { kind: "fact", at, sequence }), context),
-      );
+      return facts.map(({ at, sequence }) => sentences(explained(written, { kind: "fact", at, sequence })));
     };
 
     it("each for its own reason", () => {
@@ -270,9 +262,12 @@ describe("why", () => {
         command(7_000, { kind: "heal" }),
       ]);
       expect(told.length).toBeGreaterThan(0);
-      for (const paragraph of told) {
-        expect(paragraph).toContain("the replicated writes from r1 to r2 and r3 were lost");
-        expect(paragraph).toContain("lost because you disconnected the link from r1 to r2 and you killed r3.");
+      for (const steps of told) {
+        const position = steps.indexOf("the replicated writes from r1 to r2 and r3 were lost");
+        expect(steps.slice(position + 1, position + 3)).toEqual([
+          "You disconnected the link from r1 to r2",
+          "You killed r3",
+        ]);
       }
     });
 
@@ -289,9 +284,9 @@ describe("why", () => {
         command(9_000, { kind: "restart", replicaId: r1 }),
       ]);
       expect(told.length).toBeGreaterThan(0);
-      for (const paragraph of told) {
-        expect(paragraph).toContain("the replicated write from r1 to r3 was lost");
-        expect(paragraph).toContain("you restarted r2 with an empty disk");
+      for (const steps of told) {
+        expect(steps).toContain("the replicated write from r1 to r3 was lost");
+        expect(steps).toContain("You restarted r2 with an empty disk");
       }
     });
 

@@ -1,5 +1,5 @@
-// "Why?" explanations of lost writes and stale reads in a leaderless cluster match what happened, and their suggested
-// remedies work.
+// "Why?" explanations of lost writes and stale reads in a leaderless cluster match what happened, and those of stale
+// reads suggest a remedy.
 import { afterAll, describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
@@ -16,6 +16,7 @@ import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts"
 import type { LeaderlessClaim, Remedy } from "../../../src/model/protocol/leaderless/leaderlessChronicle.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { formatExplanation } from "../../../src/view/narration/events/causalExplanation.ts";
+import { describeClaim } from "../../../src/view/narration/events/claimText.ts";
 import { caseCount } from "../../support/cases.ts";
 import { CONTENDED_DATASET, type LeaderlessRunOptions, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
 import { recordChronicle } from "../../support/recordChronicle.ts";
@@ -64,6 +65,10 @@ function claimsOf<Kind extends LeaderlessClaim["kind"]>(
 ): readonly ClaimOfKind<Kind>[] {
   const isIt = (one: Reason["claim"]): one is ClaimOfKind<Kind> => one.kind === kind;
   return [...(isIt(claim) ? [claim] : []), ...causes.flatMap((reason) => claimsOf(reason, kind))];
+}
+
+function describeSteps({ claim, causes }: Reason): readonly string[] {
+  return [describeClaim(claim, context), ...causes.flatMap(describeSteps)];
 }
 
 function remediesOf(reason: Reason): readonly Remedy["kind"][] {
@@ -152,8 +157,6 @@ describe("an acknowledged write lost to clock skew", () => {
     const right = lostIn(inputsOf({ seed: 1 }, []));
     const asking = lostIn(inputsOf({ seed: 1, leaderless: { askBeforeWriting: true } }, commands));
     for (const loss of factsOf(chronicle, "writeLost")) {
-      const { reason } = whyOf(chronicle, loss);
-      expect(remediesOf(reason)).toEqual(["rightClocks", "askBeforeWriting"]);
       if (loss.fact.kind !== "writeLost") continue;
       expect(right).not.toContain(loss.fact.requestId);
       expect(asking).not.toContain(loss.fact.requestId);
@@ -255,9 +258,14 @@ describe("other losses", () => {
     ];
     const chronicle = getChronicle(inputsOf({ seed: 1, cluster: { writeQuorum: 1, readQuorum: 1 } }, commands));
     const loss = assertDefined(factsOf(chronicle, "writeLost")[0], "a loss");
-    expect(formatExplanation(whyOf(chronicle, loss), context)).toMatch(
-      /^The acknowledged write of \w+ is lost, because r1 had it on disk when it was acknowledged with W = 1\. The replicated writes from r1 to r2, r3, r4 and r5 were lost, because you partitioned r1 and c1 from the rest\. r1 lost it when its disk was wiped\. You restarted r1 with an empty disk\. W = 2 would have prevented it\.$/,
-    );
+    expect(describeSteps(whyOf(chronicle, loss).reason)).toEqual([
+      expect.stringMatching(/^The acknowledged write of \w+ is lost/),
+      "r1 had it on disk when it was acknowledged with W = 1",
+      "the replicated writes from r1 to r2, r3, r4 and r5 were lost",
+      "You partitioned r1 and c1 from the rest",
+      "r1 lost it when its disk was wiped",
+      "You restarted r1 with an empty disk",
+    ]);
   });
 
   it("a tombstone that expired while a replica was down", () => {
@@ -274,9 +282,13 @@ describe("other losses", () => {
       ),
       "a delete that came undone",
     );
-    const told = formatExplanation(whyOf(chronicle, back), context);
-    expect(told).toMatch(/r4 still had \w+, and tombstones are kept for only 600 ms\. You killed r4\./);
-    expect(told).toMatch(/Keeping tombstones for longer than a replica is away would have prevented it\.$/);
+    const explanation = whyOf(chronicle, back);
+    const [violation, ...steps] = describeSteps(explanation.reason);
+    expect(steps).toEqual([
+      expect.stringMatching(/^r4 still had \w+, and tombstones are kept for only 600 ms$/),
+      "You killed r4",
+    ]);
+    expect(formatExplanation(explanation, context)).toBe(`${violation}.`);
   });
 
   it("a stale replica: the lost message and the holder of the hint", () => {

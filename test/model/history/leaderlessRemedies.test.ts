@@ -7,12 +7,7 @@ import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { whyNotGuaranteedLeaderless } from "../../../src/model/checkers/leaderlessGuarantees.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { explain } from "../../../src/model/history/explain.ts";
-import {
-  copyRemedies,
-  quorumReplicasFor,
-  readRemedies,
-  stampRemedies,
-} from "../../../src/model/history/leaderlessRemedies.ts";
+import { quorumReplicasFor, readRemedies } from "../../../src/model/history/leaderlessRemedies.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { type ClusterConfig, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { leaderlessConfigOf, tooSmallRegion } from "../../../src/model/protocol/config/effectiveConfig.ts";
@@ -29,9 +24,6 @@ const REPLICAS = 6;
 interface Case {
   readonly seed: number;
   readonly cluster: ClusterConfig;
-  /** Whether to inject clock skew (`clocks`) and partitions (`cuts`). */
-  readonly clocks: boolean;
-  readonly cuts: boolean;
 }
 
 function clusterOf(parts: Partial<ClusterConfig>): ClusterConfig {
@@ -49,19 +41,14 @@ function regional(sizes: readonly number[], quorum: number): ClusterConfig {
   return clusterOf({ writeQuorum: quorum, readQuorum: quorum, regions, leaderless });
 }
 
-/** Four rounds of seeded clock skew and partitions. */
-function faultsFor({ seed, clocks, cuts }: Case): readonly TimedCommand[] {
+/** Four seeded partitions. */
+function faultsFor({ seed }: Case): readonly TimedCommand[] {
   const rng = rngStream(seed, StreamKind.faults, 1);
-  return Array.from({ length: 4 }, (_, at): readonly TimedCommand[] => {
-    const offset = millis(randomIntBelow(rng, 1_600) - 600);
-    const clock = { kind: "clock", replicaId: replicaId(1 + randomIntBelow(rng, REPLICAS)), offset, drift: 0 } as const;
+  return Array.from({ length: 4 }, (_, round) => {
     const cut = replicaIds(REPLICAS).filter(() => randomIntBelow(rng, 2) === 0);
     const groups = [[...cut, ...cut.map((id) => clientId(id))]];
-    return [
-      ...(clocks ? [{ at: millis(300 + at * 500), command: clock }] : []),
-      ...(cuts ? [{ at: millis(400 + at * 500), command: { kind: "partition", groups } as const }] : []),
-    ];
-  }).flat();
+    return { at: millis(400 + round * 500), command: { kind: "partition", groups } };
+  });
 }
 
 /** Whether W and R are valid for this cluster. */
@@ -70,7 +57,7 @@ function isPossible(cluster: ClusterConfig): boolean {
   return tooSmallRegion(cluster) === undefined && Math.max(writeQuorum, readQuorum) <= replicaCount;
 }
 
-/** The distinct remedies suggested for a run's lost writes and stale answers. */
+/** The distinct remedies suggested for a run's stale answers. */
 function adviceIn(one: Case): ReadonlyMap<string, Remedy> {
   const { workload, ...config } = leaderlessTestConfig({ seed: one.seed });
   const inputs = {
@@ -89,7 +76,7 @@ function adviceIn(one: Case): ReadonlyMap<string, Remedy> {
     causes.forEach(note);
   };
   for (const { at, fact, sequence } of chronicle.events.flatMap(({ facts }) => facts)) {
-    if (fact.kind !== "answered" && fact.kind !== "writeLost") continue;
+    if (fact.kind !== "answered") continue;
     const why = explain(chronicle, { kind: "fact", at, sequence });
     if (why !== undefined) note(why.explanation.reason);
   }
@@ -108,45 +95,30 @@ function applyRemedy(one: Case, remedy: Remedy): Case {
   const change = (parts: Partial<ClusterConfig>) => ({ ...one, cluster: { ...cluster, ...parts } });
   const leaderless = leaderlessConfigOf(cluster);
   switch (remedy.kind) {
-    case "rightClocks":
-      return { ...one, clocks: false };
-    case "askBeforeWriting": {
-      const wide = remedy.quorumsOverlap ? overlappingQuorums(cluster.replicaCount) : {};
-      return change({ ...wide, leaderless: { ...leaderless, askBeforeWriting: true } });
-    }
     case "overlap":
       return change(overlappingQuorums(remedy.replicas));
     case "blockingRepair": {
       const wide = remedy.replicas === undefined ? {} : overlappingQuorums(remedy.replicas);
       return change({ ...wide, leaderless: { ...leaderless, readRepair: "blocking" } });
     }
-    case "moreCopies":
-      return change({ writeQuorum: remedy.writeQuorum });
-    case "longerMemory":
-      return one;
   }
 }
 
 const unrepaired = { ...DEFAULT_LEADERLESS, readRepair: "off" } as const;
-const onlyClocks = { clocks: true, cuts: false };
-const onlyCuts = { clocks: false, cuts: true };
 
 describe("a suggested remedy", () => {
-  const troubles: [string, ClusterConfig, Pick<Case, "clocks" | "cuts">, readonly Remedy["kind"][]][] = [
-    ["low W", clusterOf({ writeQuorum: 1, readQuorum: 1, leaderless: unrepaired }), onlyCuts, ["overlap"]],
-    ["clocks", clusterOf({ writeQuorum: 4, readQuorum: 4 }), onlyClocks, ["askBeforeWriting", "rightClocks"]],
-    ["clocks, low W", clusterOf({ writeQuorum: 2, readQuorum: 2 }), onlyClocks, ["askBeforeWriting", "rightClocks"]],
-    ["clocks in two regions", regional([3, 3], 2), onlyClocks, ["rightClocks"]],
-    ["low W in two regions", regional([3, 3], 1), onlyCuts, ["overlap"]],
-    ["low W in a small region and a large one", regional([4, 2], 1), onlyCuts, ["overlap"]],
+  const troubles: [string, ClusterConfig, readonly Remedy["kind"][]][] = [
+    ["low W", clusterOf({ writeQuorum: 1, readQuorum: 1, leaderless: unrepaired }), ["overlap"]],
+    ["low W in two regions", regional([3, 3], 1), ["overlap"]],
+    ["low W in a small region and a large one", regional([4, 2], 1), ["overlap"]],
   ];
 
-  it.each(troubles.slice(0, caseCount(6, 1)))(
+  it.each(troubles.slice(0, caseCount(3, 1)))(
     "under %s is valid and is not suggested again once applied",
-    (_, cluster, trouble, kinds) => {
+    (_, cluster, kinds) => {
       const given = new Set<Remedy["kind"]>();
       for (const seed of SEEDS) {
-        const one: Case = { seed, cluster, ...trouble };
+        const one: Case = { seed, cluster };
         for (const remedy of adviceIn(one).values()) {
           given.add(remedy.kind);
           const next = applyRemedy(one, remedy);
@@ -178,7 +150,7 @@ describe("a suggested remedy", () => {
     const [r1, r2] = [replicaId(1), replicaId(2)];
     let advised = 0;
     for (const cluster of settings) {
-      const one: Case = { seed: 1, cluster, ...onlyCuts };
+      const one: Case = { seed: 1, cluster };
       const sessions = cluster.leaderless.quorumOf === "all" ? "" : "InRegion";
       for (const wasRead of [false, true]) {
         for (const remedy of readRemedies(cluster, r1, {
@@ -195,19 +167,6 @@ describe("a suggested remedy", () => {
           const name = `${wasRead ? "MonotonicReads" : "FreshReads"}${sessions}` as const;
           expect(whyNotGuaranteedLeaderless(name, next, calm)).toBe("");
         }
-      }
-      for (const remedy of stampRemedies(cluster, r1, cluster.writeQuorum, true)) {
-        if (remedy.kind !== "askBeforeWriting") continue;
-        advised += 1;
-        const next = applyRemedy(one, remedy).cluster;
-        expect(isPossible(next)).toBe(true);
-        expect(
-          whyNotGuaranteedLeaderless("AcknowledgedWritesKept", next, { ...calm, clocks: "r1's clock is wrong" }),
-        ).toBe("");
-      }
-      for (const had of [[r1], [r1, r2], replicaIds(3), replicaIds(5), replicaIds(6)]) {
-        for (const remedy of copyRemedies(cluster, r1, had))
-          expect(isPossible(applyRemedy(one, remedy).cluster)).toBe(true);
       }
     }
     expect(advised).toBeGreaterThan(settings.length);

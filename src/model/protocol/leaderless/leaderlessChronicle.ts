@@ -40,20 +40,12 @@ export interface LeaderlessEffects {
   readonly models?: EmbeddingModelMix | undefined;
 }
 
-/** A setting that would have prevented a loss or an old answer. */
+/** A setting that would have prevented a stale answer. */
 export type Remedy =
-  /** All clocks show the true time. */
-  | { readonly kind: "rightClocks" }
-  /** The setting `askBeforeWriting`; if `quorumsOverlap` is true, it helps only if W + R is also above N. */
-  | { readonly kind: "askBeforeWriting"; readonly quorumsOverlap: boolean }
   /** W + R above the number of replicas that count: every read then reaches a replica that has the write. */
   | { readonly kind: "overlap"; readonly replicas: number }
   /** The setting `readRepair: "blocking"`. If `replicas` is given, it helps only if W + R is also above that number. */
-  | { readonly kind: "blockingRepair"; readonly replicas: number | undefined }
-  /** Raising W to `writeQuorum`. */
-  | { readonly kind: "moreCopies"; readonly writeQuorum: number }
-  /** A longer `tombstoneGrace`, so that deletes are remembered for longer than a replica is away. */
-  | { readonly kind: "longerMemory" };
+  | { readonly kind: "blockingRepair"; readonly replicas: number | undefined };
 
 /** A statement in an explanation that exists only for a leaderless cluster. */
 export type LeaderlessClaim =

@@ -8,6 +8,7 @@ import { formatDuration } from "../../../base/formatTime.ts";
 import type { ReplicaId, Term } from "../../../base/ids.ts";
 import type { Claim, Explanation, Reason } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import { toWhyQuestion } from "../../../model/protocol/events/outcomeCauses.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { formatAddress, formatList, formatNames } from "../../store/format.ts";
 import { referBackToStatement } from "../controller/controllerClaimText.ts";
@@ -63,13 +64,8 @@ function eventClause(event: ClusterEvent, { names: items, parent }: ClauseContex
   const { fact } = event;
   const subjectName = nameActor(event);
   switch (fact.kind) {
-    case "writeLost":
-      return `the acknowledged write of ${items(fact.id)} is lost`;
     case "writeAcknowledged": {
       const { operation, latency } = fact;
-      if (parent !== undefined && isEventOfKind(parent, "writeLost")) {
-        return `${subjectName} received the acknowledgement after ${formatDuration(latency)}`;
-      }
       const item = items(operation.id, getWrittenName(operation));
       return `${subjectName}'s ${operation.kind} of ${item} was acknowledged after ${formatDuration(latency)}`;
     }
@@ -178,8 +174,6 @@ function referBackToEvent(event: ClusterEvent): string | undefined {
       return `${subjectName} rolled back`;
     case "leaderHeard":
       return `${subjectName} follows`;
-    case "writeAcknowledged":
-      return `${subjectName} received it`;
     case "writeRefused":
       return `${subjectName} rejected it`;
     default:
@@ -204,8 +198,6 @@ function referBack([first, ...otherReasons]: SharedReasons, isNext: boolean): st
       return referBackToLoss(claim, isNext);
     case "controller":
       return referBackToStatement(claim.statement);
-    case "copiesLost":
-      return claim.to.length === 1 ? "that message was lost" : "those messages were lost";
     case "silence":
       return `${formatAddress(claim.actor)} heard nothing`;
     case "failedElections":
@@ -310,8 +302,11 @@ class ParagraphBuilder {
   }
 }
 
-/** An explanation of an event as a paragraph. */
+/** An explanation of an event as a paragraph. A loss or a violation is only stated, since replays find its causes. */
 export function formatExplanation({ reason }: Explanation, context: NarrationContext): string {
+  const { claim } = reason;
+  if (claim.kind === "fact" && toWhyQuestion(claim.fact).kind === "outcome")
+    return `${capitalize(describeClaim(claim, context))}.`;
   if (isChronologicalExplanation(reason)) return formatChronologicalExplanation(reason, context);
   return new ParagraphBuilder(context).build(reason);
 }

@@ -84,18 +84,10 @@ function describeMixedModels({
 
 function describeRemedy(remedy: Remedy): string {
   switch (remedy.kind) {
-    case "rightClocks":
-      return "accurate clocks";
-    case "askBeforeWriting":
-      return `“Read before writing”${remedy.quorumsOverlap ? " with W + R above the number of replicas" : ""}`;
     case "overlap":
       return `W + R above ${remedy.replicas}`;
     case "blockingRepair":
       return `blocking read repair${remedy.replicas === undefined ? "" : `, with W + R above ${remedy.replicas},`}`;
-    case "moreCopies":
-      return `W = ${remedy.writeQuorum}`;
-    case "longerMemory":
-      return "keeping tombstones for longer than a replica is away";
   }
 }
 

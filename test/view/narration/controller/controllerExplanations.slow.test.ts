@@ -26,13 +26,21 @@ function explainFact(chronicle: WrittenChronicle, { at, sequence }: ClusterEvent
   return assertDefined(explain(chronicle, { kind: "fact", at, sequence }), "an explanation").explanation;
 }
 
-/** The paragraph for the first matching fact after the first second. */
-function why(wanted: Fact["kind"] | ((fact: Fact) => boolean), ...run: Parameters<typeof controllerInputs>): string {
+/** Explains the first matching fact after the first second. */
+function explainFirst(wanted: Fact["kind"] | ((fact: Fact) => boolean), ...run: Parameters<typeof controllerInputs>) {
   const chronicle = chronicleOf(controllerInputs(...run));
   const event = chronicle.events
     .flatMap(({ facts }) => facts)
     .find(({ at, fact }) => at >= seconds(1) && (typeof wanted === "string" ? fact.kind === wanted : wanted(fact)));
-  return formatExplanation(explainFact(chronicle, assertDefined(event, "the fact")), context);
+  return explainFact(chronicle, assertDefined(event, "the fact"));
+}
+
+function why(...question: Parameters<typeof explainFirst>): string {
+  return formatExplanation(explainFirst(...question), context);
+}
+
+function describeSteps(...question: Parameters<typeof explainFirst>): readonly string[] {
+  return listSteps(explainFirst(...question).reason).map(({ claim }) => describeClaim(claim, context));
 }
 
 const fault = (name: string, replica: string, more: object = {}) => ({ at: "1s", do: name, replica, ...more });
@@ -58,8 +66,13 @@ describe("an explanation with a controller", () => {
 
   it("traces a loss to a leader that may drop followers", () => {
     const isolation = { at: "1s", do: "partition", groups: [["r1", "c1"]], for: "1500ms" };
-    expect(why("writeLost", [isolation], { dropFollowerAfter: "500ms" })).toMatchInlineSnapshot(
-      `"The acknowledged write of p-090 is lost, because c3 received the acknowledgement after 28 ms, the replicated write from r1 to r2 was lost and r2 became leader in term 2. c3 received it because r1 needed no other replica; r1 committed it because r2 had been silent for 500 ms, after which r1 may skip it without the controller's consent. r2 seemed silent because 12 messages from r1 to r2 were lost and 2 messages from r2 to r1 were lost: the link is down. The messages to r2 were lost because you partitioned the network: r1, c1 and c3 | r2, the controller and c2. r2 became leader because the controller appointed r2 as the leader of term 2; r2 was appointed because the controller declared r1 down and r2 was as up to date as any responding in-sync replica."`,
+    expect(describeSteps("writeLost", [isolation], { dropFollowerAfter: "500ms" })).toEqual(
+      expect.arrayContaining([
+        "r2 had been silent for 500 ms, after which r1 may skip it without the controller's consent",
+        "the replicated write from r1 to r2 was lost",
+        "You partitioned the network: r1, c1 and c3 | r2, the controller and c2",
+        "r2 was as up to date as any responding in-sync replica",
+      ]),
     );
   });
 
@@ -147,11 +160,13 @@ describe("an explanation with a controller", () => {
   it("traces a lost write to the unclean election", () => {
     const actions = [fault("crash", "r2", { for: "2s" }), fault("crash", "r1", { at: "2s", for: "2.5s" })];
     const isLoss = (fact: Fact) => fact.kind === "verdictBroken" && fact.name === "AcknowledgedWritesKept";
-    expect(why("writeLost", actions, { uncleanElection: true })).toMatchInlineSnapshot(
-      `"The acknowledged write of p-187 is lost, because c1 received the acknowledgement after 485 ms, the replicated write from r1 to r2 was lost and the controller appointed r2 as the leader of term 2 in an unclean election. c1 received it because r1 waited 457 ms for r2 before giving up on it and r1 needed no other replica. r1 stopped waiting for r2 because the controller removed r2 from the in-sync set; the controller changed the set because r1 requested r2's removal. r1 gave up on r2 because the controller declared r2 down; the controller considered r2 down because it heard nothing from r2 for 523 ms. The controller heard nothing because you killed r2."`,
+    const election = expect.stringMatching(/^The controller appoint\w+ r2 .* unclean election/);
+    const permission = "the settings allow an unclean election when no in-sync replica is available";
+    expect(describeSteps("writeLost", actions, { uncleanElection: true })).toEqual(
+      expect.arrayContaining(["r1 waited 457 ms for r2 before giving up on it", "You killed r2", election, permission]),
     );
-    expect(why(isLoss, actions, { uncleanElection: true })).toMatchInlineSnapshot(
-      `"Allowed by the settings: “Glass coffee carafe with filter”, acknowledged as entry 11 of term 1, is lost, because the controller appointed r2 as the leader of term 2 in an unclean election; r2 was appointed because the controller declared r1 down and the settings allow an unclean election when no in-sync replica is available. The controller considered r1 down because it heard nothing from r1 for 1.2 s; the controller heard nothing because you killed r1."`,
+    expect(describeSteps(isLoss, actions, { uncleanElection: true })).toEqual(
+      expect.arrayContaining([election, permission, "You killed r1"]),
     );
   });
 });
