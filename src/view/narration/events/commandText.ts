@@ -214,7 +214,7 @@ function describeWrite({ client, draft }: Extract<Command, { kind: "write" }>, c
 }
 
 /** A command that was executed, as one sentence without a full stop. */
-export function describeCommand(command: Command, at: Micros, context: NarrationContext): string {
+function describeCommand(command: Command, at: Micros, context: NarrationContext): string {
   if (isFaultCommand(command)) return describeFault(command, at, context);
   switch (command.kind) {
     case "message":
