@@ -819,12 +819,15 @@ describe("the story", () => {
   it("offers to show the first loss and to explain the last", () => {
     const verdict = aLoss(1, [r1]);
     const counters = { ...calmCounters, acknowledgedWritesLost: 1 };
-    const { secondaryButton, button } = story(aFrame({ counters, verdicts: [verdict], events: [lost(1, 44)] }));
+    const { secondaryButton, causesButton, button } = story(
+      aFrame({ counters, verdicts: [verdict], events: [lost(1, 44)] }),
+    );
     expect(secondaryButton).toEqual({
       label: "Show me",
       action: { kind: "showViolation", verdict: "AcknowledgedWritesKept" },
     });
-    expect(button?.action).toMatchObject({ kind: "why", question: { kind: "fact", at: seconds(6) } });
+    expect(button?.action).toMatchObject({ kind: "why", question: { kind: "outcome", at: seconds(6) } });
+    expect(causesButton?.action).toEqual(button?.action);
   });
 });
 

@@ -131,7 +131,7 @@ describe("the message diagram", () => {
     session.explanationNow = undefined;
     store.getState().askWhy({ kind: "message", at: micros(5), flight: 7 });
     const diagram = within(await screen.findByRole("region", { name: "Message diagram" }));
-    expect(await diagram.findByText("No cause was found in this run.")).toBeVisible();
+    expect(await diagram.findByText(/^No chain of events was found/)).toBeVisible();
   });
 
   it("explains why a search misses a neighbour", async () => {

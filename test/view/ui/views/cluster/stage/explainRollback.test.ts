@@ -47,7 +47,7 @@ describe("the rollback query", () => {
     const loss = lost(1, 39);
     const frame = { ...parted, events: [loss] };
     const store = shown(frame);
-    const question = { kind: "fact", at: loss.at, sequence: loss.sequence };
+    const question = { kind: "outcome", at: loss.at, sequence: loss.sequence };
     expect(buildRollbackQuery(r1, store.getState(), frame)).toEqual(question);
     expect(explainRollbackEntries(r2, store.getState(), frame)).toEqual([]);
     expect(explainRollbackEntries(r1, store.getState(), undefined)).toEqual([]);
