@@ -48,7 +48,8 @@ export function explainRun(scenario: Scenario): RunExplanation {
       settings: causes.flatMap(({ option }, index) => (positions[index] === undefined && option) || []),
     },
     paragraphs: [
-      summary ?? "There is nothing to explain: no write was lost, no read was stale, and no guarantee was violated.",
+      summary ??
+        "There is nothing to explain: no write was lost, no read of an item was stale, and no guarantee was violated.",
       ...[rows, caveats, method].flat(),
     ],
   };

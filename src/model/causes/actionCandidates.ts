@@ -17,6 +17,7 @@ export interface ExecutedCommand {
 
 export interface ActionCandidate extends ExecutedCommand {
   readonly index: number;
+  readonly at: Micros;
   /** The index of the command that ends it. */
   repairIndex?: number;
   /** For a fault that is active when the episode begins: the command that ends it then. */
@@ -26,7 +27,8 @@ export interface ActionCandidate extends ExecutedCommand {
 /** Requests are what the cluster is there for. The settings are candidates only if they are weak (`weakSettings.ts`). */
 const NO_ACTIONS: ReadonlySet<Command["kind"]> = new Set([
   ...(["write", "read", "search", "retry", "deleteCategory", "reembed", "setRates"] as const),
-  ...(["setMode", "setQuorum", "setPolicy", "setRule", "setDegrade", "setLeaderless", "setController"] as const),
+  ...(["setMode", "setQuorum", "setPolicy", "setRule", "setDegrade", "setLeaderless"] as const),
+  ...(["setController", "setMembership"] as const),
 ]);
 
 /** The command that undoes a lasting fault; undefined for any other command. */
@@ -87,7 +89,12 @@ export function listActionCandidates(
     }
     if (!isFault || (isPast && repair === undefined)) continue;
     const ending = timed.starts === undefined ? {} : { ends: timed.starts };
-    const candidate = { ...action, index, earlyRepair: isPast && repair ? { command: repair, ...ending } : undefined };
+    const candidate = {
+      ...action,
+      index,
+      at: timed.at,
+      earlyRepair: isPast && repair ? { command: repair, ...ending } : undefined,
+    };
     candidates.add(candidate);
     if (repair !== undefined) activeFaults.set(candidate, repair);
   }

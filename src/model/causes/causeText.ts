@@ -54,7 +54,6 @@ const CLAUSES: Partial<Record<Command["kind"], string>> = {
   setNetwork: "the network's quality was changed",
   setTimings: "the timeouts were changed",
   setCosts: "the processing and disk times were changed",
-  setMembership: "the membership rules were changed",
   setSearchIndex: "the search index was changed",
 };
 
@@ -79,7 +78,7 @@ function describeAction({ command, leader }: ActionCandidate): string {
     case "message":
       return `a message was ${{ drop: "dropped", duplicate: "duplicated", delay: "delayed" }[command.action.kind]}`;
     default:
-      return CLAUSES[command.kind]?.replace("#", name) ?? "the handling of requests was changed";
+      return CLAUSES[command.kind]?.replace("#", name) ?? "a setting was changed";
   }
 }
 
@@ -100,21 +99,18 @@ function describeTrial({ guarantee, victim }: Outcome, trial: Trial): string {
   const failures = failed === 0 ? "" : `, and ${plural(failed, "write")} ${verb[failed === 1 ? 0 : 1]}`;
   if (guarantee === LOSS && hasOutcome) return `${losses("write")} still lost`;
   if (guarantee === LOSS) return `${lost === 0 ? "nothing lost" : `only ${losses("other write")} lost`}${failures}`;
-  if (hasOutcome) return guarantee === "FreshReads" ? "the read is still stale" : "it is still violated";
+  if (hasOutcome) return guarantee === "FreshReads" ? "the read is still stale" : "the violation remains";
   if (victim !== undefined && !isAnswered) return `the read gets no answer${failures}`;
   return `${guarantee === "FreshReads" ? "the read is not stale" : "no violation"}${failures}`;
 }
 
-function describeCause(cause: Candidate): string {
-  return isAction(cause) ? describeAction(cause) : cause.text;
-}
-
 function summarize(result: SearchResult): string {
-  const clauses = result.findings.map(([cause]) => describeCause(cause));
+  const clauses = result.findings.map(([cause]) => (isAction(cause) ? describeAction(cause) : cause.text));
   const outcome = describeOutcome(result);
   if (clauses.length === 0) return `${outcome}, and none of the changes that were tried prevents it.`;
   if (clauses.length === 1) return `${outcome} because ${clauses[0]}.`;
-  const count = ["two", "three", "four", "five"][clauses.length - 2] ?? clauses.length;
+  const count = ["two", "three", "four", "five"][clauses.length - 2];
+  if (count === undefined) return `${outcome} because ${clauses.length} things came together.`;
   return `${outcome} because ${count} things came together: ${clauses.slice(0, -1).join(", ")}, and ${clauses.at(-1)}.`;
 }
 
@@ -131,7 +127,7 @@ export function describeCauses(result: SearchResult): Omit<OutcomeCauses, "end" 
   return {
     summary: summarize(result),
     causes: findings.map(([cause, trial]) => ({
-      text: capitalize(describeCause(cause)),
+      text: capitalize(isAction(cause) ? `at ${formatClock(cause.at)}, ${describeAction(cause)}` : cause.text),
       command: cause.index,
       option: isAction(cause) ? undefined : `cluster.${cause.option}`,
       finding: `${isAction(cause) ? "Without it" : `With ${cause.remedy}`}: ${describeTrial(outcome, trial)}.`,

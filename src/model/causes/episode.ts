@@ -94,7 +94,7 @@ function* scan(replayer: Replayer, outcome: Outcome, from: Micros, now: Micros):
   let [at, healthyAt]: [Micros, Micros | undefined] = [from, undefined];
   const step = function* (): Work<Micros | undefined> {
     const beforeCommand = (replayer.timeline.inputs.commands[run.commands.length]?.at ?? NEVER) - 1;
-    at = micros(Math.min(at + SAMPLE_INTERVAL, now, beforeCommand > at ? beforeCommand : NEVER));
+    at = micros(Math.min(Math.max(at + SAMPLE_INTERVAL, run.dueAt), now, beforeCommand > at ? beforeCommand : NEVER));
     yield* replayer.advance(run, at);
     return gauge.sample(run.state, at);
   };

@@ -17,7 +17,7 @@ import type { Replayer, Work } from "./replayer.ts";
 
 const MAX_CANDIDATES = 24;
 
-/** Keeps the settings and the last actions before the outcome. Returns them in the order in which to try without them. */
+/** Keeps the settings and the last actions before the outcome. Returns the latest first. */
 function chooseCandidates({ candidates }: Experiment, isEarly: (index: number) => boolean): readonly Candidate[] {
   const [settings, actions] = [candidates.filter((candidate) => !isAction(candidate)), candidates.filter(isAction)];
   const earlyActions = actions.filter(({ index }) => isEarly(index)).reverse();
@@ -27,10 +27,17 @@ function chooseCandidates({ candidates }: Experiment, isEarly: (index: number) =
 
 /** Removes every candidate without which the outcome remains. One removal can make another possible, so it repeats. */
 function* minimise(experiment: Experiment, candidates: readonly Candidate[]): Work<readonly Candidate[]> {
+  // If several sets of causes would do, the candidates whose removal helps least should go first.
+  const harmLeft = new Map<Candidate, number>();
+  for (const candidate of candidates) {
+    const { hasOutcome, lost } = yield* experiment.run([candidate]);
+    harmLeft.set(candidate, hasOutcome ? 1 + lost : 0);
+  }
+  const order = candidates.toSorted((a, b) => (harmLeft.get(b) ?? 0) - (harmLeft.get(a) ?? 0));
   const removed: Candidate[] = [];
   for (let countBefore = -1; countBefore < removed.length; ) {
     countBefore = removed.length;
-    for (const candidate of candidates)
+    for (const candidate of order)
       if (!removed.includes(candidate) && (yield* experiment.run([...removed, candidate])).hasOutcome)
         removed.push(candidate);
   }

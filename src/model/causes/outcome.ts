@@ -123,7 +123,7 @@ export function* findFirstOutcome(replayer: Replayer, end: Micros): Work<Outcome
     },
   });
   for (let at = micros(0); at < end && firstLoss === undefined; ) {
-    at = micros(Math.min(end, at + CHECKPOINT_INTERVAL));
+    at = micros(Math.min(end, Math.max(at, run.dueAt) + CHECKPOINT_INTERVAL));
     yield* replayer.advance(run, at);
     replayer.timeline.checkpointIfDue(run);
   }

@@ -64,6 +64,18 @@ function* listQuorumSettings(cluster: ClusterConfig, { guarantee }: Concern): Ge
     const fix = [{ kind: "setDegrade", synchronousDegrades: false } as const];
     yield { option: "degrade", text: "synchronous replication could degrade", remedy: "degrading off", fix };
   }
+  if (cluster.membershipChange === "atOnce") {
+    const fix = [
+      { kind: "setMembership", membershipChange: "joint", changeCounts: cluster.changeCounts ?? "written" } as const,
+    ];
+    yield {
+      option: "membershipChange",
+      text: "members could change all at once",
+      remedy: "joint consensus",
+      fix,
+      isSuspect: true,
+    };
+  }
   if (hasLeader(cluster) && readPolicy !== "linearizable" && (readPolicy !== "quorum" || cluster.controller)) {
     const text = readPolicy === "any" ? "any replica could answer reads" : `the read policy was “${readPolicy}”`;
     const fix = [{ kind: "setPolicy", readPolicy: "linearizable", stalenessBound } as const];

@@ -2,7 +2,7 @@
 import type { Micros } from "../../../base/units.ts";
 import type { FollowedItem } from "../following/followedItem.ts";
 import type { ItemSteps } from "../following/itemSteps.ts";
-import type { RunInputs } from "../session.ts";
+import type { RunInputs } from "../runInputs.ts";
 import type { WhyQuestion } from "./chronicle.ts";
 import type { ClusterEvent } from "./events.ts";
 
@@ -17,7 +17,7 @@ export function toWhyQuestion({ at, sequence, fact }: ClusterEvent): WhyQuestion
 }
 
 export interface TestedCause {
-  /** A sentence without a full stop, such as "r3 was killed". */
+  /** A sentence without a full stop, such as "At 5.000 s, r3 was killed". */
   readonly text: string;
   /** The index of the command that began the fault or chose the setting; undefined for a setting of the configuration. */
   readonly command: number | undefined;

@@ -29,7 +29,7 @@ export function CauseList({ result }: { readonly result: CausesResult }): ReactN
     );
   if (result.causes === undefined)
     return <p>There are no causes to test, because a replay does not show this outcome.</p>;
-  const { summary, causes, caveats, method, end } = result.causes;
+  const { summary, causes, caveats, method, end, victim } = result.causes;
   return (
     <>
       <p className="strong">{summary}</p>
@@ -37,10 +37,9 @@ export function CauseList({ result }: { readonly result: CausesResult }): ReactN
         {causes.map((cause) => (
           <li key={`${cause.command} ${cause.option}`} className="border-above pad-y-1">
             <p>{cause.text}.</p>
-            <p className="row wrap justify-between">
-              <span className="muted">{cause.finding}</span>
+            <p>
+              <span className="muted">{cause.finding}</span>{" "}
               <LinkButton
-                isStandalone
                 label={`Open this replay. ${cause.text}. ${cause.finding}`}
                 onPress={() => openReplay(services, cause, end)}
               >
@@ -53,7 +52,10 @@ export function CauseList({ result }: { readonly result: CausesResult }): ReactN
       {caveats.map((caveat) => (
         <p key={caveat}>{caveat}</p>
       ))}
-      <p className="note">{method}</p>
+      <p className="note">
+        {method}
+        {victim && ` The diagram follows ${victim.item.latest?.payload.name || victim.item.id}.`}
+      </p>
     </>
   );
 }

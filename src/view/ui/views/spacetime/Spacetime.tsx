@@ -78,7 +78,9 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   const showsVictim = victim !== undefined && itemId !== undefined;
 
   useEffect(() => {
-    if (victim !== undefined) move({ ...AT_PLAYHEAD, scope: "item", isWidened: false });
+    const [first] = victim?.steps.steps ?? [];
+    const target = first && ({ kind: "event", at: first.at, event: first.id } as const);
+    if (victim !== undefined) move({ pageEnds: [], target, scope: "item", isWidened: false });
   }, [victim, move]);
 
   const hasOwnSubject = isSearching || showsVictim;

@@ -46,13 +46,14 @@ function CausesLink({ operation }: { readonly operation: FollowedOperation }): R
   const isBad = operation.kind === "read" ? operation.missed : operation.fate === "lost" || operation.fate === "atRisk";
   if (success === undefined || !isBad) return null;
   return (
-    <LinkButton
-      isStandalone
-      label={`Why? ${describeOperation(operation)}`}
-      onPress={() => askWhy({ kind: "outcome", ...success }, shard)}
-    >
-      Why?
-    </LinkButton>
+    <span className="write-operation row">
+      <LinkButton
+        label={`Why? ${describeOperation(operation)}`}
+        onPress={() => askWhy({ kind: "outcome", ...success }, shard)}
+      >
+        Why?
+      </LinkButton>
+    </span>
   );
 }
 

@@ -43,10 +43,10 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
   const { headline, reason, secondaryButton, causesButton, question, button: step, note, alternativeButton } = story;
   // Such a note only points to the search panel's tabs, which are in sight.
   const isNoteRedundant = isOfSearch && step === undefined && alternativeButton === undefined;
-  const linkTo = (button: StoryButton | undefined) =>
+  const linkTo = (button: StoryButton | undefined, separator = " ") =>
     button === undefined ? null : (
       <>
-        {" "}
+        {separator}
         <LinkButton onPress={() => performStoryAction(services, button.action)}>{button.label}</LinkButton>
       </>
     );
@@ -59,7 +59,7 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
           <p className="steps-reason">
             {reason}
             {linkTo(secondaryButton)}
-            {step?.action.kind === "why" && fallback === undefined ? null : linkTo(causesButton)}
+            {step?.action.kind === "why" && fallback === undefined ? null : linkTo(causesButton, " · ")}
           </p>
         </WhatIfAnswer>
       </div>

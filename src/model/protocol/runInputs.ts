@@ -1,0 +1,9 @@
+import type { TimedCommand } from "./commands.ts";
+import type { RunConfig } from "./config/config.ts";
+
+/** The inputs that determine a run completely. */
+export interface RunInputs {
+  readonly modelVersion: number;
+  readonly config: RunConfig;
+  readonly commands: readonly TimedCommand[];
+}

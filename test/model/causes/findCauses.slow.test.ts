@@ -1,0 +1,135 @@
+import { describe, expect, it } from "vitest";
+import { explainRun } from "../../../src/cli/explainRun.ts";
+import { builtInScenario } from "../../../src/data/scenarios/builtInScenarios.ts";
+import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
+import { caseCount } from "../../support/cases.ts";
+import {
+  type Action,
+  buildStory,
+  compileFile,
+  countLosses,
+  LOSS_STORIES,
+  type LossStory,
+  type StoryFile,
+} from "../../support/lossStories.ts";
+
+function explain(cluster: StoryFile["cluster"], actions: readonly Action[], rest: Partial<StoryFile> = {}) {
+  const { causes, paragraphs } = explainRun(compileFile({ seed: 1, cluster, actions, ...rest }));
+  return { causes, text: paragraphs.join("\n") };
+}
+
+const LED = { leader: "r1" };
+const NO_TRAFFIC = { workload: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } };
+const write = (at: string, client = "c1", draft = 1) => ({ at, do: "write", client, id: "p-043", draft });
+const read = (at: string, to: string) => ({ at, do: "read", client: "c2", id: "p-043", to });
+const isolateLeader = (at: string) => ({ at, do: "partition", groups: [["r1", "c1"]] });
+
+describe("the causes that an expert would name", () => {
+  it.each(Object.entries<LossStory>(LOSS_STORIES))("%s", (_, story) => {
+    const harmless = (seed: number) => [
+      { at: "10.5s", do: "slow", replica: `r${1 + (seed % 3)}`, factor: 2 },
+      { at: "10.7s", do: "link", from: "r1", to: "r3", latency: { constant: "20ms" } },
+    ];
+    const lossyRuns = Array.from({ length: caseCount(12, 4) }, (_, index) =>
+      buildStory(story, index + 1, harmless(index + 1)),
+    ).filter(({ file }) => countLosses({ ...file, until: "10s" }) === 0 && countLosses(file) > 0);
+    expect(lossyRuns.length).toBeGreaterThan(0);
+    for (const { file, causes } of lossyRuns)
+      expect(explainRun(compileFile(file)).causes).toEqual({
+        actions: causes.map((cause) => file.actions.indexOf(cause)),
+        settings: Object.keys(story.settings ?? {}),
+      });
+  });
+
+  it("the tutorial's loss, without blaming the heal", () => {
+    const { causes, text } = explain(LED, [
+      { at: "5s", do: "setMode", mode: "async" },
+      isolateLeader("8s"),
+      { at: "11s", do: "heal" },
+    ]);
+    expect(causes).toEqual({ actions: [0, 1], settings: [] });
+    expect(text).toMatch(
+      /^\d+ writes were lost because two things came together: replication was asynchronous, and a partition/,
+    );
+    expect(text).toMatch(/With a majority quorum: nothing lost, and \d+ writes time out/);
+  });
+
+  it("a stale read from a lagging follower, without blaming the requests or the mode", () => {
+    const lag = { at: "2s", do: "refuseWrites", replica: "r2" };
+    const { causes, text } = explain({ ...LED, mode: "async" }, [lag, write("4s"), read("5s", "r2")], NO_TRAFFIC);
+    expect(causes).toEqual({ actions: [0], settings: ["cluster.readPolicy"] });
+    expect(text).toMatch(/^c2's read was stale because/);
+  });
+
+  it("a stale read behind a link that became slow long before", () => {
+    const lag = { at: "2s", do: "link", from: "r1", to: "r2", latency: { constant: "120ms" } };
+    const actions = [lag, write("300s"), read("300.1s", "r2")];
+    const { causes, text } = explain(LED, actions, { ...NO_TRAFFIC, until: "302s" });
+    expect(causes).toEqual({ actions: [0], settings: ["cluster.readPolicy"] });
+    expect(text).toContain("from 4:59");
+  });
+
+  it.each([
+    ["rejoin", /^This run violated “Leader stability”.*“pre-vote” was switched off, and r3 was isolated/],
+    ["stale-read", /“read confirmation” was switched off, and a partition/],
+    ["split-brain", /two things came together: a partition .*, and r3 was promoted by force/],
+  ])("the scenario %s", (name, summary) => {
+    expect(explainRun(compileTestScenario(builtInScenario(name))).paragraphs[0]).toMatch(summary);
+  });
+});
+
+describe("the candidates", () => {
+  it("exclude a majority quorum, although sync would have prevented the loss", () => {
+    const { causes } = explain({ ...LED, mode: "sync" }, [
+      { at: "5s", do: "setMode", mode: "quorum" },
+      { at: "5.5s", do: "refuseWrites", replica: "r3" },
+      { at: "8s", do: "promote", replica: "r3" },
+    ]);
+    expect(causes).toEqual({ actions: [1, 2], settings: [] });
+  });
+
+  it("include a clock that was corrected before the write that its timestamp overruled", () => {
+    const clock = { at: "2s", do: "clock", replica: "r1", offset: "60s", for: "2s" };
+    const { causes } = explain({ mode: "leaderless" }, [clock, write("3s"), write("12s", "c2", 2)], NO_TRAFFIC);
+    expect(causes).toEqual({ actions: [0], settings: ["cluster.leaderless.conflictRule"] });
+  });
+
+  it("keep their target when an earlier action on the same replica is removed", () => {
+    const { causes } = explain({ ...LED, mode: "async" }, [
+      { at: "5s", do: "slow", replica: "leader", factor: 2, label: 7 },
+      { at: "5.1s", do: "refuseWrites", replica: "r2" },
+      { at: "5.1s", do: "refuseWrites", replica: "r3" },
+      { at: "7s", do: "crash", replica: "same", label: 7 },
+    ]);
+    expect(causes?.actions).toEqual([1, 2, 3]);
+  });
+});
+
+describe("the answer says", () => {
+  it("when no single change helps", () => {
+    const wipeAll = (at: string) => ["r1", "r2", "r3"].map((replica) => ({ at, do: "wipe", replica }));
+    const { causes, text } = explain(LED, [...wipeAll("5s"), ...wipeAll("5.01s")]);
+    expect(causes?.actions.length).toBeGreaterThan(1);
+    expect(text).toContain("No single change helps");
+  });
+
+  it("when there were too many candidates", () => {
+    const noise = { at: "5.1s", every: "50ms", times: 30, do: "slow", replica: "r2", factor: 2, for: "10ms" };
+    const { text } = explain(LED, [
+      { at: "5s", do: "refuseWrites", replica: "r3" },
+      noise,
+      { at: "8s", do: "promote", replica: "r3" },
+    ]);
+    expect(text).toContain("limit of 24 candidates, and left 8 actions untested");
+  });
+
+  it("when the cluster had been unhealthy for too long, and still tests the active fault", () => {
+    const actions = [
+      { at: "5s", do: "refuseWrites", replica: "r3" },
+      { at: "200s", do: "promote", replica: "r3" },
+    ];
+    const { causes, text } = explain(LED, actions, { until: "203s" });
+    expect(causes?.actions).toEqual([0, 1]);
+    expect(text).toContain("limit of 2 min before the outcome");
+  });
+});
