@@ -41,7 +41,7 @@ export class CauseSearch {
   }
 
   *#search(now: Micros): Work<OutcomeCauses | undefined> {
-    const outcome = yield* identifyOutcome(this.#replayer, this.#event);
+    const outcome = yield* identifyOutcome(this.#replayer, this.#event, now);
     return outcome && (yield* findCauses(this.#replayer, outcome, now));
   }
 }

@@ -80,7 +80,7 @@ async function createHistoryQueries(
     itemCopies: async (id) =>
       listItemCopies(getShard(position.localRun ?? (await replayInSlices(request, clock)).replay.run, shard).state, id),
     writeList: (question) => lister.writeList(question, position),
-    causes: (event) => lister.causes(event, position.at),
+    causes: (event, isNew) => lister.causes(event, position.at, isNew),
     load: async () => (await createNavigator().diagrams()).load(position),
     backups: async (category) => (await createNavigator().diagrams()).backups(category, position),
     why: (question) => createNavigator().why(question, shard),

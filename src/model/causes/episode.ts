@@ -7,6 +7,7 @@ import { remainingReplicas } from "../cluster/membership.ts";
 import type { Run } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
+import { copyRun } from "../history/copyRun.ts";
 import { addObserver } from "../observers/combineObservers.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { hasLeader } from "../protocol/config/clusterTraits.ts";
@@ -16,7 +17,7 @@ import type { Replayer, Work } from "./replayer.ts";
 
 /** An episode reaches at most this far before its outcome, and this far after it. */
 export const MAX_EPISODE_REACH = seconds(120);
-const FIRST_LOOKBACK = seconds(4);
+const FIRST_LOOKBACK = seconds(8);
 const LOOKBACK_FACTOR = 4;
 const SAMPLE_INTERVAL = millis(100);
 /** Under load some write is always under way, so replicas count as agreeing if they lag by less than this. */
@@ -26,6 +27,8 @@ const LEAD_TIME = seconds(1);
 
 export interface Episode {
   readonly start: Micros;
+  /** A copy of the run from no later than `start`. */
+  readonly origin: Run;
   /** True if the cluster had been unhealthy for longer than the limit, so that `start` is no healthy moment. */
   readonly isCutShort: boolean;
   /** By this time, the outcome had happened. */
@@ -87,7 +90,8 @@ function recordCommands(state: ClusterState): Episode["executed"] {
 
 /** Follows the run from `from` on. Returns "earlier" if the episode begins before that. */
 function* scan(replayer: Replayer, outcome: Outcome, from: Micros, now: Micros): Work<Episode | "earlier" | undefined> {
-  const run = yield* replayer.restore(from);
+  const origin = yield* replayer.restore(from);
+  const run = copyRun(origin, replayer.dataset);
   const [watcher, gauge] = [new OutcomeWatcher(run.state, outcome), new HealthGauge()];
   const executed = recordCommands(run.state);
   const isRead = outcome.victim !== undefined && outcome.guarantee !== LOSS;
@@ -108,7 +112,7 @@ function* scan(replayer: Replayer, outcome: Outcome, from: Micros, now: Micros):
   if (healthyAt === undefined && from > maxTime(earliest, ZERO)) return "earlier";
   const start = maxTime(healthyAt ?? ZERO, earliest);
   while (at < minTime(now, addTime(outcomeAt, MAX_EPISODE_REACH))) if (((yield* step()) ?? ZERO) > outcomeAt) break;
-  return { start, isCutShort: start > (healthyAt ?? ZERO), outcomeAt, end: at, run, watcher, executed };
+  return { start, origin, isCutShort: start > (healthyAt ?? ZERO), outcomeAt, end: at, run, watcher, executed };
 }
 
 /** Undefined if the run does not have the outcome before `now`. */

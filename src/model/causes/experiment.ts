@@ -15,7 +15,7 @@ import type { RequestId } from "../protocol/replication/log.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { type ActionCandidate, listActionCandidates, removeActions } from "./actionCandidates.ts";
 import type { Episode } from "./episode.ts";
-import { LOSS, type Outcome, OutcomeWatcher } from "./outcome.ts";
+import { LOSS, listFellowVictims, type Outcome, OutcomeWatcher } from "./outcome.ts";
 import type { Replayer, Work } from "./replayer.ts";
 import { type Concern, fixSettings, listWeakSettings, type WeakSetting } from "./weakSettings.ts";
 
@@ -50,16 +50,6 @@ function countWrites(state: ClusterState): WriteCounts {
   };
 }
 
-/**
- * The writes whose loss counts as the outcome. Which write of the other traffic is caught depends on milliseconds, so
- * any write counts that was lost with it in the same term.
- */
-function listFellowVictims({ victim }: Outcome, { run: { state }, watcher }: Episode): readonly RequestId[] {
-  if (!hasLeader(state.config.cluster) || state.writes.some(({ requestId }) => requestId === victim)) return [];
-  const losses = watcher.listLosses();
-  return [...losses].flatMap(([requestId, term]) => (victim && term === losses.get(victim) ? requestId : []));
-}
-
 export class Experiment {
   /** The settings first, then the actions in order of time. */
   readonly candidates: readonly Candidate[];
@@ -71,7 +61,7 @@ export class Experiment {
   readonly #start: Run;
   readonly #config: RunConfig;
   readonly #concern: Concern;
-  readonly #fellowVictims: readonly RequestId[];
+  readonly #fellowVictims: ReadonlySet<RequestId>;
   readonly #trials = new Map<string, Trial>();
 
   /** `start` is the run at the episode's start. */
@@ -84,7 +74,9 @@ export class Experiment {
     this.#episode = episode;
     this.#start = start;
     this.#config = { ...config, cluster: currentClusterConfig(start.state) };
-    this.#fellowVictims = outcome.guarantee === LOSS ? listFellowVictims(outcome, episode) : [];
+    this.#fellowVictims = new Set(
+      listFellowVictims(outcome, episode.run.state, episode.watcher).map(({ requestId }) => requestId),
+    );
     const actions = listActionCandidates(replayer.timeline.inputs, start.state, episode.executed, this.end);
     const hasWrongClock = !hasLeader(config.cluster) && actions.some(({ command }) => command.kind === "clock");
     this.#concern = { guarantee: outcome.guarantee, hasWrongClock };
@@ -153,7 +145,9 @@ export class Experiment {
     // Of writes that all replicas once had, the monitor knows only how many are doomed.
     const wasSettled = this.#outcome.guarantee === LOSS && (this.#episode.watcher.endedAt ?? 0) <= this.#episode.start;
     const hasOutcome =
-      watcher.hasOutcome() || this.#fellowVictims.some((id) => losses.has(id)) || (wasSettled && counts.lost > 0);
+      watcher.hasOutcome() ||
+      losses.some(({ requestId }) => this.#fellowVictims.has(requestId)) ||
+      (wasSettled && counts.lost > 0);
     return { ...counts, inputs, hasOutcome, isAnswered: watcher.endedAt !== undefined };
   }
 }

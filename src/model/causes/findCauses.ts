@@ -1,19 +1,15 @@
 /** Finds a set of causes that together produce an outcome, and of which each is necessary. */
 import { assertDefined } from "../../base/assert.ts";
-import { type Micros, micros, minTime, NEVER, ZERO } from "../../base/units.ts";
-import { restartTrace } from "../observers/following/dormantTrace.ts";
-import { buildFollowedItem } from "../observers/following/followedFrame.ts";
-import { createItemTrace, MAX_REMEMBERED_STEPS } from "../observers/following/itemTrace.ts";
-import { ItemTracer } from "../observers/following/itemTracer.ts";
-import { StepLog } from "../observers/following/stepLog.ts";
+import { type Micros, micros, minTime } from "../../base/units.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { computeLosses } from "../observers/writes/lostWrites.ts";
 import type { OutcomeCauses } from "../protocol/events/outcomeCauses.ts";
 import { describeCauses } from "./causeText.ts";
-import { type Episode, findEpisode } from "./episode.ts";
+import { findEpisode } from "./episode.ts";
 import { type Candidate, Experiment, isAction, type Trial } from "./experiment.ts";
 import { LOSS, type Outcome } from "./outcome.ts";
 import type { Replayer, Work } from "./replayer.ts";
+import { traceVictim } from "./victimTrace.ts";
 
 const MAX_CANDIDATES = 24;
 
@@ -44,39 +40,16 @@ function* minimise(experiment: Experiment, candidates: readonly Candidate[]): Wo
   return candidates.filter((candidate) => !removed.includes(candidate));
 }
 
-/** Traces the victim from its request on. For a read or a resurrection, it adds the write that should have won. */
-function* traceVictim(
-  replayer: Replayer,
-  outcome: Outcome,
-  episode: Episode,
-  end: Micros,
-): Work<OutcomeCauses["victim"]> {
-  const id = outcome.itemId ?? episode.watcher.readItemId;
-  if (id === undefined) return undefined;
-  const { state: before } = yield* replayer.restore(outcome.guarantee === LOSS ? episode.start : outcome.at);
-  const { write } = monitorOf(before).truth.latestById.get(id) ?? {};
-  const earlierWrite = outcome.guarantee !== LOSS || write?.requestId === outcome.victim ? write : undefined;
-  const sentBy =
-    (earlierWrite?.acknowledgedAt ?? episode.watcher.endedAt ?? NEVER) - before.config.workload.clientTimeout;
-  const run = yield* replayer.restore(micros(Math.max(ZERO - 1, Math.min(episode.start, sentBy))));
-  const chosenRequests = [outcome.victim ?? [], earlierWrite?.requestId ?? []].flat();
-  const trace = { ...restartTrace(createItemTrace(id), run.state), chosenRequests };
-  const tracer = new ItemTracer(run, id, () => [], {
-    trace,
-    log: new StepLog(),
-    period: { start: NEVER, frozen: undefined },
-  });
-  yield* replayer.advance(run, end);
-  const steps = tracer.listSteps({ id, limit: MAX_REMEMBERED_STEPS }, end);
-  return { steps, item: buildFollowedItem(run.state, tracer.read(), 0, end) };
-}
-
 /** Undefined if the run does not have the outcome before `now`. The run must have no shards. */
 export function* findCauses(replayer: Replayer, outcome: Outcome, now: Micros): Work<OutcomeCauses | undefined> {
   const episode = yield* findEpisode(replayer, outcome, now);
   if (episode === undefined) return undefined;
   const { commands } = replayer.timeline.inputs;
-  const experiment = new Experiment(replayer, outcome, episode, yield* replayer.restore(episode.start));
+  const start = episode.origin;
+  // A loss is judged without the checkers, which make each copy of a long run much larger.
+  if (outcome.guarantee === LOSS) monitorOf(start.state).verdicts = undefined;
+  yield* replayer.advance(start, episode.start);
+  const experiment = new Experiment(replayer, outcome, episode, start);
   // A controller can bring a doomed write back.
   if (!(yield* experiment.run([])).hasOutcome) return undefined;
   const candidates = chooseCandidates(
@@ -96,5 +69,9 @@ export function* findCauses(replayer: Replayer, outcome: Outcome, now: Micros): 
   });
   const victimEnd =
     outcome.guarantee === LOSS ? minTime(now, micros(Math.max(episode.end, outcome.at + 1))) : episode.outcomeAt;
-  return { ...description, end: experiment.end, victim: yield* traceVictim(replayer, outcome, episode, victimEnd) };
+  return {
+    ...description,
+    end: experiment.end,
+    victim: yield* traceVictim(replayer, outcome, episode, start, victimEnd),
+  };
 }

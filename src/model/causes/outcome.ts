@@ -3,10 +3,13 @@ import { addTime, type Micros, micros, seconds } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { addObserver } from "../observers/combineObservers.ts";
 import { monitorOf } from "../observers/monitor.ts";
+import type { AcknowledgedWrite } from "../observers/writes/acknowledgedWrite.ts";
 import { computeLosses } from "../observers/writes/lostWrites.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
 import type { ClusterEvent } from "../protocol/events/events.ts";
 import type { OutcomeEvent } from "../protocol/events/outcomeCauses.ts";
 import type { VerdictName } from "../protocol/guarantees/verdict.ts";
+import type { Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
 import type { Replayer, Work } from "./replayer.ts";
 
@@ -24,15 +27,26 @@ export const LOSS: VerdictName = "AcknowledgedWritesKept";
 
 const CHECKPOINT_INTERVAL = seconds(1);
 
+interface LostWrite {
+  readonly requestId: RequestId;
+  readonly id: string;
+  readonly version: Version;
+}
+
+/** Oldest first. */
+function listDoomed(state: ClusterState): readonly AcknowledgedWrite[] {
+  return [...computeLosses(state, monitorOf(state)).doomed].sort((a, b) => a.acknowledgedAt - b.acknowledgedAt);
+}
+
 /** Observes one copy of a run from its present moment on. */
 export class OutcomeWatcher {
-  /** The item that the victim reads, once it has been sent. */
-  readItemId: string | undefined;
+  /** Once the victim has been sent as a read: its item, and the newest write that had been acknowledged. */
+  read: { readonly id: string; readonly expected: AcknowledgedWrite | undefined } | undefined;
   /** Undefined until the victim has been answered or acknowledged. */
   endedAt: Micros | undefined;
   readonly #state: ClusterState;
   readonly #outcome: Outcome;
-  readonly #reportedLosses = new Map<RequestId, number>();
+  readonly #reportedLosses: LostWrite[] = [];
   /** The guarantee's number of violations before and after the events that count: the victim's answer, or else all. */
   #countBefore: number;
   #countAfter: number | undefined;
@@ -48,11 +62,13 @@ export class OutcomeWatcher {
       replica: endAnswer,
       client: endAnswer,
       onSend: ({ message }) => {
-        if (message.kind === "readRequest" && message.requestId === outcome.victim && message.question.kind === "get")
-          this.readItemId = message.question.id;
+        if (message.kind !== "readRequest" || message.requestId !== outcome.victim || message.question.kind !== "get")
+          return;
+        const { id } = message.question;
+        this.read ??= { id, expected: monitorOf(state).truth.latestById.get(id)?.write };
       },
       fact: ({ fact, at }) => {
-        if (fact.kind === "writeLost") this.#reportedLosses.set(fact.requestId, fact.version.term);
+        if (fact.kind === "writeLost") this.#reportedLosses.push(fact);
         if ((fact.kind !== "answered" && fact.kind !== "writeAcknowledged") || fact.requestId !== outcome.victim)
           return;
         this.endedAt = at;
@@ -61,18 +77,20 @@ export class OutcomeWatcher {
     });
   }
 
-  /** The terms of the writes that were lost while it watched, or are doomed now, by request. */
-  listLosses(): ReadonlyMap<RequestId, number> {
-    const { doomed } = computeLosses(this.#state, monitorOf(this.#state));
-    return new Map([
-      ...this.#reportedLosses,
-      ...[...doomed].map((write) => [write.requestId, write.version.term] as const),
-    ]);
+  /** The writes that were lost while it watched, or are doomed now. */
+  listLosses(): readonly LostWrite[] {
+    const doomed = listDoomed(this.#state).map(({ requestId, version, operation: { id } }) => ({
+      requestId,
+      version,
+      id,
+    }));
+    return [...this.#reportedLosses, ...doomed];
   }
 
   hasOutcome(): boolean {
     const { guarantee, victim } = this.#outcome;
-    if (victim !== undefined && guarantee === LOSS) return this.listLosses().has(victim);
+    if (victim !== undefined && guarantee === LOSS)
+      return this.listLosses().some(({ requestId }) => requestId === victim);
     if (victim !== undefined && this.endedAt === undefined) return false;
     return (this.#countAfter ?? this.#countViolations()) > this.#countBefore;
   }
@@ -80,6 +98,25 @@ export class OutcomeWatcher {
   #countViolations(): number {
     return monitorOf(this.#state).verdicts?.statuses.get(this.#outcome.guarantee)?.count ?? 0;
   }
+}
+
+/**
+ * The writes whose loss counts as the outcome. Which write of the other traffic is caught depends on milliseconds, so
+ * any write counts that was lost with it in the same term.
+ */
+export function listFellowVictims(
+  { victim }: Outcome,
+  state: ClusterState,
+  watcher: OutcomeWatcher,
+): readonly LostWrite[] {
+  if (!hasLeader(state.config.cluster) || state.writes.some(({ requestId }) => requestId === victim)) return [];
+  const losses = watcher.listLosses();
+  const term = losses.find(({ requestId }) => requestId === victim)?.version.term;
+  return losses.filter(({ version }) => version.term === term);
+}
+
+function toLossOutcome({ acknowledgedAt: at, requestId: victim, operation }: AcknowledgedWrite): Outcome {
+  return { guarantee: LOSS, at, victim, itemId: operation.id };
 }
 
 function toRequestOutcome({ fact, at }: ClusterEvent): Outcome | undefined {
@@ -91,21 +128,29 @@ function toRequestOutcome({ fact, at }: ClusterEvent): Outcome | undefined {
 }
 
 /** Undefined if the run has no such event, or if the event stands for no outcome. */
-export function* identifyOutcome(replayer: Replayer, { at, sequence }: OutcomeEvent): Work<Outcome | undefined> {
+export function* identifyOutcome(
+  replayer: Replayer,
+  { at, sequence }: OutcomeEvent,
+  now: Micros,
+): Work<Outcome | undefined> {
   const run = yield* replayer.restore(micros(at - 1));
   const events: ClusterEvent[] = [];
   addObserver(run.state, { fact: (event) => event.sequence <= sequence && events.push(event) });
   yield* replayer.advance(run, addTime(at, micros(1)));
   const event = events.pop();
   if (event?.sequence !== sequence) return undefined;
+  if (event.fact.kind === "becameLeader") {
+    const write = listDoomed((yield* replayer.restore(now)).state).at(-1);
+    return write && toLossOutcome(write);
+  }
   if (event.fact.kind !== "verdictBroken") return toRequestOutcome(event);
   const { name: guarantee, item: itemId } = event.fact;
   // A violation is reported right after the loss or the answer that it judges.
   const judged = events.findLast(({ fact }) => fact.kind === (guarantee === LOSS ? "writeLost" : "answered"));
   const request = judged && toRequestOutcome(judged);
   if (request !== undefined) return { ...request, guarantee };
-  const write = guarantee === LOSS ? [...computeLosses(run.state, monitorOf(run.state)).doomed].at(-1) : undefined;
-  return { guarantee, at, victim: write?.requestId, itemId: write?.operation.id ?? itemId };
+  const [write] = guarantee === LOSS ? listDoomed(run.state) : [];
+  return write === undefined ? { guarantee, at, itemId } : toLossOutcome(write);
 }
 
 /** Replays the run until `end`, and leaves checkpoints. Finds its first lost write, or else its first violation. */
@@ -127,9 +172,7 @@ export function* findFirstOutcome(replayer: Replayer, end: Micros): Work<Outcome
     yield* replayer.advance(run, at);
     replayer.timeline.checkpointIfDue(run);
   }
-  const { doomed } = computeLosses(run.state, monitorOf(run.state));
-  const [write] = [...doomed].sort((a, b) => a.acknowledgedAt - b.acknowledgedAt);
-  if (write !== undefined && write.acknowledgedAt < (firstLoss?.at ?? end))
-    return { guarantee: LOSS, at: write.acknowledgedAt, victim: write.requestId, itemId: write.operation.id };
-  return firstLoss ?? (firstViolation && (yield* identifyOutcome(replayer, firstViolation)));
+  const [write] = listDoomed(run.state);
+  if (write !== undefined && write.acknowledgedAt < (firstLoss?.at ?? end)) return toLossOutcome(write);
+  return firstLoss ?? (firstViolation && (yield* identifyOutcome(replayer, firstViolation, end)));
 }

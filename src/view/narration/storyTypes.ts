@@ -83,7 +83,7 @@ export interface Story {
   readonly backlogText?: string;
   /** A second button, which shows something that explains the reason. */
   readonly secondaryButton?: StoryButton;
-  /** A link to the causes of a loss. It is hidden if the main button leads there. */
+  /** A link to the causes of a loss. Unlike the main button, it stays visible above every view. */
   readonly causesButton?: StoryButton;
   readonly question?: string;
   readonly button?: StoryButton;

@@ -358,7 +358,7 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
     const frameState = extractFrameState({ ...before, ...reset }, batch.frame);
     store.patchState({
       // A "Why?" explanation refers to an event of the run in which it was opened.
-      ...((batch.frame.preview !== before.preview || isUndone(before.why)) &&
+      ...((batch.frame.preview !== before.preview || (isNewRun && before.runId !== 0) || isUndone(before.why)) &&
         before.why !== undefined &&
         closeWhy(before)),
       ...(isUndone(before.comparison) && { comparison: undefined }),

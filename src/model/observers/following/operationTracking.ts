@@ -55,7 +55,9 @@ function beginOperation(
     assertDefined(cluster.clients[clientSlotOf(clientId)], "a client").nextRequest - 1,
   );
   const commonFields = { requestId, clientId, replicaId: undefined, outcome: "pending" } as const;
-  const isChosen = trace.chosenRequests?.includes(requestId) === true;
+  const isChosen = trace.chosenRequests?.some(
+    (id) => id === requestId || (request.kind === "write" && trace.operations.has(id)),
+  );
   if (request.kind === "write") {
     const content = subject.kind === "put" ? { payload: subject.payload, embedding: subject.embedding } : undefined;
     trace.latest = content ?? trace.latest;

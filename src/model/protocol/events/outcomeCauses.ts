@@ -2,13 +2,17 @@
 import type { Micros } from "../../../base/units.ts";
 import type { FollowedItem } from "../following/followedItem.ts";
 import type { ItemSteps } from "../following/itemSteps.ts";
+import type { RequestId } from "../replication/log.ts";
 import type { RunInputs } from "../runInputs.ts";
 import type { WhyQuestion } from "./chronicle.ts";
 import type { ClusterEvent } from "./events.ts";
 
 export const NO_CAUSES_WITH_SHARDS = "With shards, causes are not tested. Only the chain of events is available.";
 
-/** A loss or a violation. An acknowledgement stands for the loss of its write, and a read's answer for its staleness. */
+/**
+ * A loss or a violation. An acknowledgement stands for the loss of its write, a read's answer for its staleness, and a
+ * won election for the writes that are doomed at the playhead.
+ */
 export type OutcomeEvent = Pick<ClusterEvent, "at" | "sequence">;
 
 /** The question why an event happened. For a loss or a violation, it asks for tested causes. */
@@ -40,7 +44,9 @@ export interface OutcomeCauses {
   /** The time at which the replays were judged. */
   readonly end: Micros;
   /** One affected request, from its start to its end. Undefined if the outcome concerns no item. */
-  readonly victim: { readonly item: FollowedItem; readonly steps: ItemSteps } | undefined;
+  readonly victim:
+    | { readonly item: FollowedItem; readonly steps: ItemSteps; readonly request: RequestId | undefined }
+    | undefined;
 }
 
 /** `causes` is undefined if the run does not have the outcome in question. */

@@ -1,6 +1,7 @@
 /** Turns the steps of the followed item into the rows and arrows of a diagram. */
 import { deepEqual } from "../../../base/equality.ts";
 import type { Micros } from "../../../base/units.ts";
+import type { OutcomeCauses } from "../../../model/protocol/events/outcomeCauses.ts";
 import {
   type ClientStep,
   type FollowedItem,
@@ -99,8 +100,11 @@ function describeStep(
       if (mark === undefined) return [];
       const name = displayName(copy.replicaId);
       const gone = listHeld(before ?? NO_COPY).filter((version) => !includesVersion(heldVersions, version));
-      const lost = gone.find((version) => includesVersion(lostVersions, version));
       const rolledBack = step.kind === "replica" ? step.rolledBack.at(-1) : undefined;
+      // A write that a newer one has replaced is lost only later, together with that one.
+      const isReplaced = ({ number }: ItemVersion): boolean =>
+        !rolledBack && heldVersions.some((held) => held.number > number);
+      const lost = gone.find((version) => includesVersion(lostVersions, version) && !isReplaced(version));
       if (rolledBack !== undefined) sentences.push(`${name} rolls back ${nameVersion(rolledBack)}.`);
       sentences.push(`Now on ${name}: ${describeCopy({ ...copy, isStale: false }).replace(/^has /, "")}.`);
       if (lost !== undefined) {
@@ -178,4 +182,18 @@ export function selectItemSteps(
     messages: selectMessages(itemSteps, now),
     now,
   };
+}
+
+/** Like {@link selectItemSteps}. A lost write that a stopped replica still has gets a last row that tells its fate. */
+export function selectVictimSteps(
+  { steps, item, request }: NonNullable<OutcomeCauses["victim"]>,
+  context: NarrationContext,
+): DiagramSource | undefined {
+  const source = selectItemSteps(steps, item, context);
+  const write = listWrites(item).find(({ requestId }) => requestId === request);
+  const isMarked = source?.steps.some(({ marks }) => marks.some(({ tone }) => tone === "lost"));
+  if (source === undefined || isMarked || (write?.fate !== "lost" && write?.fate !== "atRisk")) return source;
+  const text = `The acknowledged ${nameWrite(write.version)} ${write.fate === "lost" ? "is lost" : "will be rolled back"}.`;
+  const ending = { id: undefined, at: steps.now, actor: undefined, status: steps.status, marks: [], sentences: [text] };
+  return { ...source, steps: [...source.steps, { ...ending, band: { text, isRoutine: false } }] };
 }

@@ -62,17 +62,22 @@ function suggestNextStep(context: StoryContext, holder: ReplicaId | undefined): 
   return lossEvent === undefined ? { note: "The new leader's log replaces them." } : suggestExplainingLoss(lossEvent);
 }
 
-/** Adds links that jump to the first lost write and explain the latest one, if their events are known. */
+/** Adds a link to the causes of the latest loss. No event reports doomed writes, so the last election stands for them. */
+function offerCauses({ history, losses }: StoryContext): Pick<Story, "causesButton"> {
+  const election = losses.doomed > 0 ? history.events.findLast(({ fact }) => fact.kind === "becameLeader") : undefined;
+  const event = findRecentLoss(history) ?? election;
+  if (event === undefined) return {};
+  const question = { kind: "outcome", at: event.at, sequence: event.sequence } as const;
+  return { causesButton: { label: "Why?", action: { kind: "why", question } } };
+}
+
+/** Adds the link to the causes, and a button that jumps to the first lost write if its time is known. */
 export function offerShowLoss(context: StoryContext): Pick<Story, "secondaryButton" | "causesButton"> {
   const durabilityVerdict = findDurabilityVerdict(context);
-  if (durabilityVerdict?.at === undefined || durabilityVerdict.sequence === undefined) return {};
-  const { at, sequence } = context.history.events.findLast(({ fact }) => fact.kind === "writeLost") ?? {
-    at: durabilityVerdict.at,
-    sequence: durabilityVerdict.sequence,
-  };
+  if (durabilityVerdict?.at === undefined || durabilityVerdict.sequence === undefined) return offerCauses(context);
   return {
     secondaryButton: { label: "Show me", action: { kind: "showViolation", verdict: durabilityVerdict.name } },
-    causesButton: { label: "Why?", action: { kind: "why", question: { kind: "outcome", at, sequence } } },
+    ...offerCauses(context),
   };
 }
 
@@ -195,7 +200,8 @@ export function narrateLostWrites(
     // A replica discards these writes as soon as it hears from the new leader.
     // Once some of them are gone for good, the counters call them all lost.
     if (isHolderReachable || classifyLosses(state).pending === 0) return narratePermanentLoss(context, suggestRemedy);
-    if (holders.length > 0) return narrateWritesPendingRollback(context, leader, holders);
+    if (holders.length > 0)
+      return { ...narrateWritesPendingRollback(context, leader, holders), ...offerCauses(context) };
   }
   return findRecentLoss(history) === undefined ? undefined : narratePermanentLoss(context, suggestRemedy);
 }

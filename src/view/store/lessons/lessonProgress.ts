@@ -104,7 +104,10 @@ export function getLessonPauseReason(state: OpenLesson): string | undefined {
 
 /** True while a question of the lesson is still to be answered, here or in a later scene. */
 export function hasOpenQuestion(state: OpenLesson): boolean {
-  const progress = selectLessonProgress(state);
+  return isUnanswered(selectLessonProgress(state));
+}
+
+export function isUnanswered(progress: LessonProgress | undefined): boolean {
   if (progress === undefined || progress.step === "over") return false;
   const isAnswered = (index: number) =>
     index < progress.sceneIndex || (index === progress.sceneIndex && progress.step === "answered");

@@ -1,6 +1,7 @@
 /** The "Why?" question behind a wrong search result. */
 import type { WhyQuestion } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import { toWhyQuestion } from "../../../model/protocol/events/outcomeCauses.ts";
 import { compareVersions, type Version } from "../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../model/protocol/search/searchComparison.ts";
 import { isLossMark, type SearchCell } from "./searchTable.ts";
@@ -9,7 +10,7 @@ function findLossQuestion(feed: readonly ClusterEvent[], id: string, version: Ve
   const loss = feed.findLast(
     ({ fact }) => fact.kind === "writeLost" && fact.id === id && compareVersions(fact.version, version) === 0,
   );
-  return loss === undefined ? undefined : { kind: "fact", at: loss.at, sequence: loss.sequence };
+  return loss && toWhyQuestion(loss);
 }
 
 /** The "Why" query for a marked cell, about the lost or unapplied write. Undefined if there is nothing to explain. */

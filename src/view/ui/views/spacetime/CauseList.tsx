@@ -7,8 +7,9 @@ import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { type AppServices, useServices } from "../../shared/hooks/appContext.ts";
 import type { CausesResult } from "./useOutcomeCauses.ts";
 
-async function openReplay(services: AppServices, { text, finding, inputs }: TestedCause, at: Micros): Promise<void> {
-  const describe = (branch: string): string => `${text}. ${finding} The earlier run is kept as “${branch}”.`;
+async function openReplay(services: AppServices, { text, inputs }: TestedCause, at: Micros): Promise<void> {
+  const describe = (branch: string): string =>
+    `Replayed with one cause removed. The earlier run is kept as “${branch}”.`;
   const replay = { inputs, at, name: `Replay without the cause “${text}”`, isReplay: true, describe };
   await rewriteRun(
     services,

@@ -6,7 +6,7 @@ import type { OutcomeCauses } from "../../../../model/protocol/events/outcomeCau
 import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
 import { assembleDiagram, type DiagramSource } from "../../../narration/messageDiagram/assembleDiagram.ts";
 import { selectChronicleSteps } from "../../../narration/messageDiagram/chronicleSelection.ts";
-import { selectItemSteps } from "../../../narration/messageDiagram/itemSelection.ts";
+import { selectItemSteps, selectVictimSteps } from "../../../narration/messageDiagram/itemSelection.ts";
 import type { EventsAndMessages } from "../../../narration/messageDiagram/routineFolding.ts";
 import { hasTraffic } from "../../../store/traffic.ts";
 import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
@@ -52,10 +52,10 @@ async function loadItem(
   { until, victim }: DiagramRequest,
   limit: number,
 ): Promise<LoadedSteps> {
-  const steps = victim?.steps ?? (await session.query("itemSteps", { id, limit, until }));
-  const item = victim?.item ?? frames.latest?.followedItem;
-  const selection = selectItemSteps(steps, item, createNarrationContext(store.getState));
-  return { selection, hasEarlier: victim === undefined && steps.hasEarlier };
+  const context = createNarrationContext(store.getState);
+  if (victim !== undefined) return { selection: selectVictimSteps(victim, context), hasEarlier: false };
+  const steps = await session.query("itemSteps", { id, limit, until });
+  return { selection: selectItemSteps(steps, frames.latest?.followedItem, context), hasEarlier: steps.hasEarlier };
 }
 
 async function loadEverything(

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
 import { type CauseSearchState, NO_CAUSES_WITH_SHARDS } from "../../../../model/protocol/events/outcomeCauses.ts";
-import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
+import { hasOpenQuestion, isUnanswered } from "../../../store/lessons/lessonProgress.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
@@ -11,7 +11,7 @@ import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 export type CausesResult = CauseSearchState | string;
 
 function whyNoSearch(state: ViewState): string | undefined {
-  if (hasOpenQuestion(state))
+  if (hasOpenQuestion(state) || isUnanswered(state.scenario?.suspendedLesson?.progress))
     return "The causes would give away an answer. They appear after the lesson's last question.";
   if (isPuzzleOpen(state)) return "Causes are not shown in a puzzle, because they could give away its solution.";
   return state.sharded === undefined ? undefined : NO_CAUSES_WITH_SHARDS;
@@ -28,15 +28,15 @@ export function useOutcomeCauses(): CausesResult | undefined {
   useEffect(() => {
     if (at === undefined || sequence === undefined || obstacle !== undefined) return undefined;
     let isCancelled = false;
-    const search = async (): Promise<void> => {
+    const search = async (isNew: boolean): Promise<void> => {
       const next = await session
-        .query("causes", { at, sequence })
+        .query("causes", { at, sequence }, isNew)
         .catch((error: unknown) => `The causes could not be tested: ${errorMessage(error)}`);
       if (isCancelled) return;
       setResult(next);
-      if (typeof next !== "string" && !next.isDone) await search();
+      if (typeof next !== "string" && !next.isDone) await search(false);
     };
-    void search();
+    void search(true);
     return () => {
       isCancelled = true;
       setResult(undefined);

@@ -121,6 +121,7 @@ describe("the answer", () => {
     expect(store.getState().branches[0]?.inputs).toEqual(STORIES.lostWrite);
     expect(store.getState().currentBranch.name).toMatch(/asynchronous/);
     expect((await session.query("writeList", {})).lost).toEqual([]);
+    await waitFor(() => expect(store.getState().why).toBeUndefined());
   });
 
   it("is open again in a link, although the sequence number of a loss is a fraction", async () => {

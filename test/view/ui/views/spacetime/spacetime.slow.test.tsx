@@ -193,7 +193,7 @@ describe("the message diagram", () => {
     expect(more).toEqual([]);
     await user.click(assertDefined(why, "the cell of the loss that is known"));
     expect(await screen.findByRole("region", { name: "Why" })).toBeVisible();
-    expect(session.whyAsked).toEqual([{ kind: "fact", at: seconds(4), sequence: loss.sequence }]);
+    expect(session.whyAsked).toEqual([{ kind: "outcome", at: seconds(4), sequence: loss.sequence }]);
   });
 
   it("offers no explanation when only the approximate index missed the item", async () => {

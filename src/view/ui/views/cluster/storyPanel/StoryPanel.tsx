@@ -59,7 +59,7 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
           <p className="steps-reason">
             {reason}
             {linkTo(secondaryButton)}
-            {step?.action.kind === "why" && fallback === undefined ? null : linkTo(causesButton, " · ")}
+            {linkTo(causesButton, secondaryButton && " · ")}
           </p>
         </WhatIfAnswer>
       </div>
