@@ -23,7 +23,7 @@ test("the answer names the disabled rule, draws one victim, and opens a replay w
   const answer = page.getByRole("region", { name: "Why", exact: true });
   const [count] = /\d+/.exec(await verdict(page).innerText()) ?? [];
   await expect(answer).toContainText(
-    `${count} writes were lost because three things came together: r3 rejected writes and fell behind, the safety rule “vote only for up-to-date logs” was switched off, and the leader r1 was killed.`,
+    `${count} writes were lost because three things came together: r3 rejected writes and fell behind, Raft's safety rule “vote only for up-to-date logs” was switched off, and the leader r1 was killed.`,
   );
   const steps = page.getByRole("list", { name: "Steps" }).getByRole("button");
   await expect(steps.last()).toHaveAccessibleName(/The acknowledged write .* is lost/);

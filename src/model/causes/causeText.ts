@@ -134,6 +134,6 @@ export function describeCauses(result: SearchResult): Omit<OutcomeCauses, "end" 
       inputs: trial.inputs,
     })),
     caveats: caveats.filter((caveat) => caveat !== false),
-    method: `Tested with ${plural(replayCount, "replay")} from ${formatClock(episode.start)} to ${formatClock(end)}. This is true of this run, and may not be of another.`,
+    method: `Tested with ${plural(replayCount, "replay")} from ${formatClock(episode.start)} to ${formatClock(end)}. The result describes this run, and is no general rule.`,
   };
 }

@@ -5,7 +5,7 @@ import { noWithdrawals, recordRules, whyNotGuaranteed } from "../checkers/guaran
 import { VIOLATIONS_WITHOUT_RULE } from "../checkers/ruleViolations.ts";
 import { configAfterCommand } from "../cluster/configAfterCommand.ts";
 import type { Setting, TimedCommand } from "../protocol/commands.ts";
-import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import { electsLeader, hasController, hasLeader } from "../protocol/config/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../protocol/config/config.ts";
 import {
   allowsUncleanElection,
@@ -83,10 +83,10 @@ function* listQuorumSettings(cluster: ClusterConfig, { guarantee }: Concern): Ge
   }
 }
 
-function* listDisabledRules({ rules, controller }: ClusterConfig, { guarantee }: Concern): Generator<WeakSetting> {
+function* listDisabledRules(cluster: ClusterConfig, { guarantee }: Concern): Generator<WeakSetting> {
   for (const { rule, violates } of VIOLATIONS_WITHOUT_RULE) {
-    if (rules[rule]) continue;
-    const text = `the safety rule “${labelRule(rule, controller !== undefined)}” was switched off`;
+    if (cluster.rules[rule]) continue;
+    const text = `${electsLeader(cluster) ? "Raft's" : "the"} safety rule “${labelRule(rule, hasController(cluster))}” was switched off`;
     const fix = [{ kind: "setRule", rule, on: true } as const];
     yield { option: `rules.${rule}`, text, remedy: "the rule on", fix, isSuspect: violates.includes(guarantee) };
   }

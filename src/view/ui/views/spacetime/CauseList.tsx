@@ -55,7 +55,7 @@ export function CauseList({ result }: { readonly result: CausesResult }): ReactN
       ))}
       <p className="note">
         {method}
-        {victim && ` The diagram follows ${victim.item.latest?.payload.name || victim.item.id}.`}
+        {victim && ` The diagram follows one affected item, “${victim.item.latest?.payload.name || victim.item.id}”.`}
       </p>
     </>
   );
