@@ -2,7 +2,7 @@
 import { datasetByName } from "../data/datasets/dataset.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
 import { findCauses } from "../model/causes/findCauses.ts";
-import { findFirstOutcome } from "../model/causes/outcome.ts";
+import { listFirstOutcomes } from "../model/causes/outcome.ts";
 import { Replayer, type Work } from "../model/causes/replayer.ts";
 import { throttleCheck } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
@@ -18,13 +18,24 @@ export interface RunExplanation {
   readonly paragraphs: readonly string[];
 }
 
-function searchRun({ config, commands, until }: Scenario): OutcomeCauses | undefined {
+type Answer = Pick<OutcomeCauses, "summary"> & Partial<OutcomeCauses>;
+
+const NO_OUTCOME =
+  "There is nothing to explain: no write was lost, no read of an item was stale, and no guarantee was violated.";
+const NO_REPLAY =
+  "The run lost a write or violated a guarantee, but no replay showed that for long enough to test its causes.";
+
+function searchRun({ config, commands, until }: Scenario): Answer {
   const dataset = datasetByName(config.workload.dataset);
   const replayer = new Replayer(new Timeline({ modelVersion: MODEL_VERSION, config, commands }, dataset), dataset);
   replayer.shouldPause = throttleCheck(() => true, EVENTS_PER_PROGRESS_CHECK);
-  const search = function* (): Work<OutcomeCauses | undefined> {
-    const outcome = yield* findFirstOutcome(replayer, until);
-    return outcome && (yield* findCauses(replayer, outcome, until));
+  const search = function* (): Work<Answer> {
+    const outcomes = yield* listFirstOutcomes(replayer, until);
+    for (const outcome of outcomes) {
+      const causes = yield* findCauses(replayer, outcome, until);
+      if (causes !== undefined) return causes;
+    }
+    return { summary: outcomes.length === 0 ? NO_OUTCOME : NO_REPLAY };
   };
   const [work, progress] = [search(), new TerminalProgress(process.stderr)];
   let step = work.next();
@@ -36,21 +47,18 @@ function searchRun({ config, commands, until }: Scenario): OutcomeCauses | undef
 export function explainRun(scenario: Scenario): RunExplanation {
   if (scenario.config.shards !== undefined)
     return { paragraphs: [`${NO_CAUSES_WITH_SHARDS} Use --trace, or open the scenario in the app.`] };
-  const { causes = [], caveats = [], method = [], summary } = searchRun(scenario) ?? {};
-  const positions = causes.map(({ command }) => scenario.actionPositions[command ?? -1]);
-  const rows = causes.map(({ text, option, finding }, index) => {
-    const position = positions[index];
-    return `- ${text} (${position === undefined ? option : `actions[${position}]`}). ${finding}`;
+  const { causes = [], caveats = [], method = [], summary } = searchRun(scenario);
+  const findPositions = (commands: readonly number[]): readonly number[] =>
+    [...new Set(commands.flatMap((index) => scenario.actionPositions[index] ?? []))].sort((a, b) => a - b);
+  const rows = causes.map(({ text, commands, option, finding }) => {
+    const places = findPositions(commands).map((position) => `actions[${position}]`);
+    return `- ${text} (${places.join(", ") || option}). ${finding}`;
   });
   return {
     causes: {
-      actions: [...new Set(positions.filter((position) => position !== undefined))].sort((a, b) => a - b),
-      settings: causes.flatMap(({ option }, index) => (positions[index] === undefined && option) || []),
+      actions: findPositions(causes.flatMap(({ commands }) => commands)),
+      settings: causes.flatMap(({ commands, option = [] }) => (commands.length === 0 ? option : [])),
     },
-    paragraphs: [
-      summary ??
-        "There is nothing to explain: no write was lost, no read of an item was stale, and no guarantee was violated.",
-      ...[rows, caveats, method].flat(),
-    ],
+    paragraphs: [summary, rows, caveats, method].flat(),
   };
 }

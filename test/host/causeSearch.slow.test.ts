@@ -37,7 +37,7 @@ function compileIsolation(start = 2): RunInputs {
 }
 
 const ISOLATION = compileIsolation();
-const ISOLATION_CAUSES = [{ command: 0, option: "cluster.mode" }, { command: 1 }];
+const ISOLATION_CAUSES = [{ commands: [0], option: "cluster.mode" }, { commands: [1] }];
 
 const UNCLEAN_ELECTION = compileLoss({ controller: { uncleanElection: true } }, [
   { at: "2s", do: "crash", replica: "r2" },
@@ -191,7 +191,7 @@ describe("the question", () => {
     const [stale, fresh] = [reads.find(({ missed }) => missed), reads.find(({ missed }) => !missed)];
     const answer = await search(session, assertDefined(stale?.success, "a stale answer"));
     expect(answer?.summary).toMatch(/c2.*stale/);
-    expect(answer?.causes).toContainEqual(expect.objectContaining({ command: 0, option: undefined }));
+    expect(answer?.causes).toContainEqual(expect.objectContaining({ commands: [0], option: undefined }));
     expect(answer?.causes).toContainEqual(expect.objectContaining({ option: "cluster.readPolicy" }));
     expect(answer?.victim?.item.operations).toContainEqual(expect.objectContaining({ requestId: stale?.requestId }));
     expect(await search(session, assertDefined(fresh?.success, "a fresh answer"))).toBeUndefined();

@@ -1,11 +1,13 @@
 /** Lists the actions that may have caused an outcome, each with its repair, and removes them from a run's commands. */
 import { deepEqual } from "../../base/equality.ts";
-import type { ReplicaId } from "../../base/ids.ts";
+import { groupBy } from "../../base/groupBy.ts";
+import { type ReplicaId, replicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Command, TimedCommand } from "../protocol/commands.ts";
 import { linkQualityOverride, type RunConfig } from "../protocol/config/config.ts";
 import { FAULTS, hasEffect, isControllerCommand } from "../protocol/faults/faultTable.ts";
+import { longestLatency } from "../protocol/network/latency.ts";
 import type { RunInputs } from "../protocol/session.ts";
 
 export interface ExecutedCommand {
@@ -15,17 +17,22 @@ export interface ExecutedCommand {
   readonly leader?: ReplicaId | undefined;
 }
 
+/** A fault or another action with its repetitions. The inherited fields, `index` and `at` describe the first time. */
 export interface ActionCandidate extends ExecutedCommand {
   readonly index: number;
   readonly at: Micros;
-  /** The index of the command that ends it. */
-  repairIndex?: number;
-  /** For a fault that is active when the episode begins: the command that ends it then. */
-  readonly earlyRepair: Pick<TimedCommand, "command" | "ends"> | undefined;
+  /** The indexes of the commands that perform it, and of those that end it. */
+  readonly indexes: readonly number[];
+  readonly repairIndexes: number[];
+  /** For a fault that is active when the episode begins: the commands that end it then. */
+  readonly earlyRepairs: readonly Pick<TimedCommand, "command" | "ends">[];
 }
 
+/** An action that is given this often is one candidate, so that its repetitions do not crowd out the others. */
+const MIN_MERGED_REPETITIONS = 3;
+
 /** Requests are what the cluster is there for. The settings are candidates only if they are weak (`weakSettings.ts`). */
-const NO_ACTIONS: ReadonlySet<Command["kind"]> = new Set([
+const EXCLUDED_KINDS: ReadonlySet<Command["kind"]> = new Set([
   ...(["write", "read", "search", "retry", "deleteCategory", "reembed", "setRates"] as const),
   ...(["setMode", "setQuorum", "setPolicy", "setRule", "setDegrade", "setLeaderless"] as const),
   ...(["setController", "setMembership"] as const),
@@ -54,51 +61,81 @@ function isRepair(command: Command, config: RunConfig): boolean {
   return Object.values(FAULTS).some((fault) => fault.repair?.kind === command.kind);
 }
 
-/** A command from before the episode, for which the run no longer knows more than the last target of each label. */
-function recallCommand({ command }: TimedCommand, { selectors }: ClusterState): ExecutedCommand | undefined {
-  if (command.kind === "leftOut" || command.kind === "nextMessage") return undefined;
-  if (command.kind !== "aimed") return { command };
-  const replicaId = selectors.targetByLabel.get(command.label);
-  return replicaId === undefined ? undefined : { command: { ...command.verb, replicaId } };
+/** True if `command` ends `fault`. A link that gets better is repaired, even if it does not get as good as it was. */
+function endsFault(command: Command, fault: Command, config: RunConfig): boolean {
+  const repair = createRepair(fault, config);
+  if (!("quality" in command && "quality" in fault && command.quality && fault.quality))
+    return deepEqual(command, repair);
+  const [now, before] = [command.quality, fault.quality];
+  const isBetter = now.loss <= before.loss && longestLatency(now.latency) <= longestLatency(before.latency);
+  return isBetter && !deepEqual(now, before) && deepEqual(createRepair(command, config), repair);
 }
 
-/** The faults that are active in `start`, the state in which the episode begins, and the actions up to `end`. */
-export function listActionCandidates(
+/**
+ * A command from outside the episode. An earlier one hit the replica that its label still has, if any. A later one will
+ * only be removed, so any target will do.
+ */
+function recallCommand({ command }: TimedCommand, start: ClusterState, isPast: boolean): ExecutedCommand | undefined {
+  if (command.kind === "leftOut" || command.kind === "nextMessage") return undefined;
+  if (command.kind !== "aimed") return { command };
+  const target = isPast ? start.selectors.targetByLabel.get(command.label) : (command.was ?? replicaId(1));
+  return target === undefined ? undefined : { command: { ...command.verb, replicaId: target } };
+}
+
+/** The faults that are active in `start`, the state in which the episode begins, and the actions before `end`. */
+export function listActions(
   { commands, config }: RunInputs,
   start: ClusterState,
   executed: ReadonlyMap<number, ExecutedCommand>,
   end: Micros,
 ): readonly ActionCandidate[] {
-  const candidates = new Set<ActionCandidate>();
-  const activeFaults = new Map<ActionCandidate, Command>();
+  const actions = new Set<ActionCandidate>();
+  const activeFaults = new Set<ActionCandidate>();
   for (const [index, timed] of commands.entries()) {
+    const { at, starts, ends } = timed;
+    if (at >= end) break;
     const isPast = index < start.commands.length;
-    const action = executed.get(index) ?? (isPast ? recallCommand(timed, start) : undefined);
-    if (timed.at >= end) break;
-    if (timed.ends === undefined && (action === undefined || NO_ACTIONS.has(action.command.kind))) continue;
-    const repair = action && createRepair(action.command, config);
-    const isFault = action !== undefined && timed.ends === undefined && !isRepair(action.command, config);
-    for (const [fault, itsRepair] of activeFaults) {
-      const isReplaced = isPast && isFault && timed.starts === undefined && deepEqual(repair, itsRepair);
-      const isEnded =
-        timed.ends === undefined ? deepEqual(action?.command, itsRepair) : timed.ends === commands[fault.index]?.starts;
-      if (!isEnded && !isReplaced) continue;
+    const action = executed.get(index) ?? recallCommand(timed, start, isPast);
+    const endedFaults = [...activeFaults].filter((fault) =>
+      ends === undefined
+        ? action && endsFault(action.command, fault.command, config)
+        : ends === commands[fault.index]?.starts,
+    );
+    for (const fault of endedFaults) {
       activeFaults.delete(fault);
-      if (isPast) candidates.delete(fault);
-      else fault.repairIndex = index;
+      if (isPast) actions.delete(fault);
+      else fault.repairIndexes.push(index);
     }
-    if (!isFault || (isPast && repair === undefined)) continue;
-    const ending = timed.starts === undefined ? {} : { ends: timed.starts };
-    const candidate = {
-      ...action,
-      index,
-      at: timed.at,
-      earlyRepair: isPast && repair ? { command: repair, ...ending } : undefined,
-    };
-    candidates.add(candidate);
-    if (repair !== undefined) activeFaults.set(candidate, repair);
+    if (action === undefined || ends !== undefined || endedFaults.length > 0) continue;
+    if (EXCLUDED_KINDS.has(action.command.kind) || isRepair(action.command, config)) continue;
+    const repair = createRepair(action.command, config);
+    if (isPast && repair === undefined) continue;
+    // A fault that has no end of its own replaces the earlier ones of its kind.
+    for (const fault of isPast && starts === undefined ? activeFaults : [])
+      if (deepEqual(createRepair(fault.command, config), repair) && activeFaults.delete(fault)) actions.delete(fault);
+    const earlyRepairs = isPast && repair ? [{ command: repair, ...(starts !== undefined && { ends: starts }) }] : [];
+    const candidate = { ...action, index, at, indexes: [index], repairIndexes: [], earlyRepairs };
+    actions.add(candidate);
+    if (repair !== undefined) activeFaults.add(candidate);
   }
-  return [...candidates];
+  return [...actions];
+}
+
+/** Joins the repetitions of an action, and the changes to both directions of a link. */
+export function mergeActions(actions: readonly ActionCandidate[], { commands }: RunInputs): readonly ActionCandidate[] {
+  const groups = groupBy(actions, ({ index, at, command }) =>
+    JSON.stringify(command.kind === "setLink" ? [at, ...[command.from, command.to].sort()] : commands[index]?.command),
+  );
+  const merged = groups.flatMap((group) => {
+    if (group.length < MIN_MERGED_REPETITIONS && group[0].command.kind !== "setLink") return group;
+    return {
+      ...group[0],
+      indexes: group.flatMap(({ indexes }) => indexes),
+      repairIndexes: group.flatMap(({ repairIndexes }) => repairIndexes),
+      earlyRepairs: group.flatMap(({ earlyRepairs }) => earlyRepairs),
+    };
+  });
+  return merged.sort((a, b) => a.index - b.index);
 }
 
 /** The commands after the first `pastCount`, without the `removed` ones among the `candidates`. They begin at `at`. */
@@ -109,18 +146,19 @@ export function removeActions(
   removed: readonly ActionCandidate[],
   executed: ReadonlyMap<number, ExecutedCommand>,
 ): readonly TimedCommand[] {
-  const omitted = new Set(removed.flatMap(({ index, repairIndex }) => [index, repairIndex]));
+  const omitted = new Set(removed.flatMap(({ indexes, repairIndexes }) => [...indexes, ...repairIndexes]));
   // One heal can end several partitions.
-  for (const candidate of candidates) if (!removed.includes(candidate)) omitted.delete(candidate.repairIndex);
-  const omittedLabels = new Set<number>();
+  const kept = candidates.filter((candidate) => !removed.includes(candidate));
+  for (const index of kept.flatMap(({ repairIndexes }) => repairIndexes)) omitted.delete(index);
+  const isLabelOmitted = new Map<number, boolean>();
   const later = commands.flatMap((timed, index): TimedCommand | [] => {
     const { command } = timed;
     if (index < pastCount) return [];
     if (command.kind !== "aimed") return omitted.has(index) ? [] : timed;
-    if (command.aim !== "same") omittedLabels[omitted.has(index) ? "add" : "delete"](command.label);
+    if (command.aim !== "same") isLabelOmitted.set(command.label, omitted.has(index));
     if (omitted.has(index)) return [];
     // A command for "the same" replica keeps its target when the command that it refers to is gone.
-    return omittedLabels.has(command.label) ? { ...timed, command: executed.get(index)?.command ?? command } : timed;
+    return isLabelOmitted.get(command.label) ? { ...timed, command: executed.get(index)?.command ?? command } : timed;
   });
-  return [...removed.flatMap(({ earlyRepair }) => (earlyRepair ? { at, ...earlyRepair } : [])), ...later];
+  return [...removed.flatMap(({ earlyRepairs }) => earlyRepairs.map((repair) => ({ at, ...repair }))), ...later];
 }

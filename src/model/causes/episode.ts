@@ -37,6 +37,8 @@ export interface Episode {
   readonly end: Micros;
   readonly run: Run;
   readonly watcher: OutcomeWatcher;
+  /** True if the limit ended the episode. */
+  readonly isUnfinished: boolean;
   /** The commands that found their target, by their index. It may begin before `start`. */
   readonly executed: ReadonlyMap<number, ExecutedCommand>;
 }
@@ -92,10 +94,13 @@ function recordCommands(state: ClusterState): Episode["executed"] {
 function* scan(replayer: Replayer, outcome: Outcome, from: Micros, now: Micros): Work<Episode | "earlier" | undefined> {
   const origin = yield* replayer.restore(from);
   const run = copyRun(origin, replayer.dataset);
-  const [watcher, gauge] = [new OutcomeWatcher(run.state, outcome), new HealthGauge()];
+  const watcher = new OutcomeWatcher(run.state, outcome);
+  const gauge = new HealthGauge();
   const executed = recordCommands(run.state);
   const isRead = outcome.victim !== undefined && outcome.guarantee !== LOSS;
-  let [at, healthyAt]: [Micros, Micros | undefined] = [from, undefined];
+  let at = from;
+  let healthyAt: Micros | undefined;
+  // Samples are regular, except that they skip idle time, and that one comes just before each command.
   const step = function* (): Work<Micros | undefined> {
     const beforeCommand = (replayer.timeline.inputs.commands[run.commands.length]?.at ?? NEVER) - 1;
     at = micros(Math.min(Math.max(at + SAMPLE_INTERVAL, run.dueAt), now, beforeCommand > at ? beforeCommand : NEVER));
@@ -108,11 +113,15 @@ function* scan(replayer: Replayer, outcome: Outcome, from: Micros, now: Micros):
     const moment = yield* step();
     if (!watcher.hasOutcome() && !(isRead && at > outcome.at)) healthyAt = moment ?? healthyAt;
   }
-  const [outcomeAt, earliest] = [at, micros(at - MAX_EPISODE_REACH)];
+  const outcomeAt = at;
+  const earliest = micros(outcomeAt - MAX_EPISODE_REACH);
   if (healthyAt === undefined && from > maxTime(earliest, ZERO)) return "earlier";
   const start = maxTime(healthyAt ?? ZERO, earliest);
-  while (at < minTime(now, addTime(outcomeAt, MAX_EPISODE_REACH))) if (((yield* step()) ?? ZERO) > outcomeAt) break;
-  return { start, origin, isCutShort: start > (healthyAt ?? ZERO), outcomeAt, end: at, run, watcher, executed };
+  const latest = addTime(outcomeAt, MAX_EPISODE_REACH);
+  let hasRecovered = false;
+  while (!hasRecovered && at < minTime(now, latest)) hasRecovered = ((yield* step()) ?? ZERO) > outcomeAt;
+  const [isCutShort, isUnfinished] = [start > (healthyAt ?? ZERO), !hasRecovered && at < now];
+  return { start, origin, isCutShort, outcomeAt, end: at, isUnfinished, run, watcher, executed };
 }
 
 /** Undefined if the run does not have the outcome before `now`. */

@@ -13,7 +13,7 @@ import type { RunConfig } from "../protocol/config/config.ts";
 import { isSetting } from "../protocol/config/settingParts.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
 import type { RunInputs } from "../protocol/session.ts";
-import { type ActionCandidate, listActionCandidates, removeActions } from "./actionCandidates.ts";
+import { type ActionCandidate, listActions, mergeActions, removeActions } from "./actionCandidates.ts";
 import type { Episode } from "./episode.ts";
 import { LOSS, listFellowVictims, type Outcome, OutcomeWatcher } from "./outcome.ts";
 import type { Replayer, Work } from "./replayer.ts";
@@ -55,13 +55,16 @@ export class Experiment {
   readonly candidates: readonly Candidate[];
   /** The time at which replays are judged. It leaves a delayed outcome time to happen, and requests time to fail. */
   readonly end: Micros;
+  /** The writes that were lost together with the victim. */
+  readonly fellowVictims: ReadonlySet<RequestId>;
+  /** The actions after the outcome. No replay has them, because they could bring it about a second time. */
+  readonly laterActions: readonly ActionCandidate[];
   readonly #replayer: Replayer;
   readonly #outcome: Outcome;
   readonly #episode: Episode;
   readonly #start: Run;
   readonly #config: RunConfig;
   readonly #concern: Concern;
-  readonly #fellowVictims: ReadonlySet<RequestId>;
   readonly #trials = new Map<string, Trial>();
 
   /** `start` is the run at the episode's start. */
@@ -74,10 +77,16 @@ export class Experiment {
     this.#episode = episode;
     this.#start = start;
     this.#config = { ...config, cluster: currentClusterConfig(start.state) };
-    this.#fellowVictims = new Set(
+    this.fellowVictims = new Set(
       listFellowVictims(outcome, episode.run.state, episode.watcher).map(({ requestId }) => requestId),
     );
-    const actions = listActionCandidates(replayer.timeline.inputs, start.state, episode.executed, this.end);
+    const { inputs } = replayer.timeline;
+    const allActions = listActions(inputs, start.state, episode.executed, this.end);
+    const actions = mergeActions(
+      allActions.filter(({ at }) => at <= episode.outcomeAt),
+      inputs,
+    );
+    this.laterActions = allActions.filter(({ at }) => at > episode.outcomeAt);
     const hasWrongClock = !hasLeader(config.cluster) && actions.some(({ command }) => command.kind === "clock");
     this.#concern = { guarantee: outcome.guarantee, hasWrongClock };
     this.candidates = [...this.#listSettings(), ...actions];
@@ -88,12 +97,13 @@ export class Experiment {
     const { commands, config: initialConfig } = this.#replayer.timeline.inputs;
     const pastCount = this.#start.commands.length;
     const settings = new Map<string, Candidate>();
+    let weakOptions: readonly string[] = [];
     const adopt = (config: RunConfig, index: number | undefined, isPast: boolean): RunConfig => {
       const weakSettings = listWeakSettings(config, this.#concern);
-      for (const option of settings.keys())
-        if (isPast && !weakSettings.some((setting) => setting.option === option)) settings.delete(option);
       for (const setting of weakSettings)
-        if (!settings.has(setting.option)) settings.set(setting.option, { ...setting, index });
+        if (!weakOptions.includes(setting.option)) settings.set(setting.option, { ...setting, index });
+      weakOptions = weakSettings.map(({ option }) => option);
+      for (const option of isPast ? settings.keys() : []) if (!weakOptions.includes(option)) settings.delete(option);
       return config;
     };
     let config = adopt(initialConfig, undefined, true);
@@ -124,7 +134,8 @@ export class Experiment {
   #buildInputs(removed: readonly Candidate[]): RunInputs {
     const { inputs } = this.#replayer.timeline;
     const start = { at: this.#episode.start, pastCount: this.#start.commands.length, config: this.#config };
-    const [actions, removedActions] = [this.candidates.filter(isAction), removed.filter(isAction)];
+    const actions = this.candidates.filter(isAction);
+    const removedActions = [...removed.filter(isAction), ...this.laterActions];
     const remaining = removeActions(inputs.commands, start, actions, removedActions, this.#episode.executed);
     const options = this.candidates.flatMap((candidate) =>
       removed.includes(candidate) && !isAction(candidate) ? candidate.option : [],
@@ -146,7 +157,7 @@ export class Experiment {
     const wasSettled = this.#outcome.guarantee === LOSS && (this.#episode.watcher.endedAt ?? 0) <= this.#episode.start;
     const hasOutcome =
       watcher.hasOutcome() ||
-      losses.some(({ requestId }) => this.#fellowVictims.has(requestId)) ||
+      losses.some(({ requestId }) => this.fellowVictims.has(requestId)) ||
       (wasSettled && counts.lost > 0);
     return { ...counts, inputs, hasOutcome, isAnswered: watcher.endedAt !== undefined };
   }

@@ -1,5 +1,4 @@
 /** Finds a set of causes that together produce an outcome, and of which each is necessary. */
-import { assertDefined } from "../../base/assert.ts";
 import { type Micros, micros, minTime } from "../../base/units.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { computeLosses } from "../observers/writes/lostWrites.ts";
@@ -13,12 +12,13 @@ import { traceVictim } from "./victimTrace.ts";
 
 const MAX_CANDIDATES = 24;
 
-/** Keeps the settings and the last actions before the outcome. Returns the latest first. */
-function chooseCandidates({ candidates }: Experiment, isEarly: (index: number) => boolean): readonly Candidate[] {
-  const [settings, actions] = [candidates.filter((candidate) => !isAction(candidate)), candidates.filter(isAction)];
-  const earlyActions = actions.filter(({ index }) => isEarly(index)).reverse();
-  const chosen = [...settings, ...earlyActions, ...actions.slice(earlyActions.length)].slice(0, MAX_CANDIDATES);
-  return candidates.filter((candidate) => chosen.includes(candidate)).reverse();
+/** Past the limit, it keeps the settings, then the actions that are never repaired, then the latest others. */
+function chooseCandidates({ candidates }: Experiment): readonly Candidate[] {
+  const rank = (candidate: Candidate): number =>
+    isAction(candidate) ? 1 + Math.sign(candidate.repairIndexes.length) : 0;
+  const latestFirst = candidates.toReversed();
+  const chosen = latestFirst.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_CANDIDATES);
+  return latestFirst.filter((candidate) => chosen.includes(candidate));
 }
 
 /** Removes every candidate without which the outcome remains. One removal can make another possible, so it repeats. */
@@ -31,12 +31,13 @@ function* minimise(experiment: Experiment, candidates: readonly Candidate[]): Wo
   }
   const order = candidates.toSorted((a, b) => (harmLeft.get(b) ?? 0) - (harmLeft.get(a) ?? 0));
   const removed: Candidate[] = [];
-  for (let countBefore = -1; countBefore < removed.length; ) {
+  let countBefore: number;
+  do {
     countBefore = removed.length;
     for (const candidate of order)
       if (!removed.includes(candidate) && (yield* experiment.run([...removed, candidate])).hasOutcome)
         removed.push(candidate);
-  }
+  } while (removed.length > countBefore);
   return candidates.filter((candidate) => !removed.includes(candidate));
 }
 
@@ -44,26 +45,30 @@ function* minimise(experiment: Experiment, candidates: readonly Candidate[]): Wo
 export function* findCauses(replayer: Replayer, outcome: Outcome, now: Micros): Work<OutcomeCauses | undefined> {
   const episode = yield* findEpisode(replayer, outcome, now);
   if (episode === undefined) return undefined;
-  const { commands } = replayer.timeline.inputs;
   const start = episode.origin;
   // A loss is judged without the checkers, which make each copy of a long run much larger.
   if (outcome.guarantee === LOSS) monitorOf(start.state).verdicts = undefined;
   yield* replayer.advance(start, episode.start);
   const experiment = new Experiment(replayer, outcome, episode, start);
-  // A controller can bring a doomed write back.
-  if (!(yield* experiment.run([])).hasOutcome) return undefined;
-  const candidates = chooseCandidates(
-    experiment,
-    (index) => assertDefined(commands[index], "a command").at < episode.outcomeAt,
-  );
+  const baseline = yield* experiment.run([]);
+  // Another election can bring a doomed write back.
+  if (!baseline.hasOutcome) return undefined;
+  const candidates = chooseCandidates(experiment);
   const causes = (yield* minimise(experiment, candidates)).toSorted((a, b) => (a.index ?? -1) - (b.index ?? -1));
   const findings: (readonly [Candidate, Trial])[] = [];
   for (const cause of causes) findings.push([cause, yield* experiment.run([cause])]);
-  const { state } = episode.run;
+  const { state } = episode.isUnfinished ? yield* replayer.restore(now) : episode.run;
+  const losses = computeLosses(state, monitorOf(state));
   const description = describeCauses({
-    ...{ outcome, episode, findings, end: experiment.end, replayCount: replayer.replayCount },
-    lostCount: experiment.countSinceStart(episode.run).lost,
-    isPending: computeLosses(state, monitorOf(state)).pending.some(({ requestId }) => requestId === outcome.victim),
+    outcome,
+    episode,
+    experiment,
+    findings,
+    replayCount: replayer.replayCount,
+    lostCount: Math.min(baseline.lost, experiment.countSinceStart(episode.run).lost),
+    hasLaterLosses:
+      outcome.guarantee === LOSS && losses.count > computeLosses(episode.run.state, monitorOf(episode.run.state)).count,
+    isPending: losses.pending.some(({ requestId }) => requestId === outcome.victim),
     candidateLimit: MAX_CANDIDATES,
     untestedCount: experiment.candidates.length - candidates.length,
   });

@@ -25,7 +25,7 @@ export interface Outcome {
 
 export const LOSS: VerdictName = "AcknowledgedWritesKept";
 
-const CHECKPOINT_INTERVAL = seconds(1);
+const CHECKPOINT_POLL_INTERVAL = seconds(1);
 
 interface LostWrite {
   readonly requestId: RequestId;
@@ -153,8 +153,8 @@ export function* identifyOutcome(
   return write === undefined ? { guarantee, at, itemId } : toLossOutcome(write);
 }
 
-/** Replays the run until `end`, and leaves checkpoints. Finds its first lost write, or else its first violation. */
-export function* findFirstOutcome(replayer: Replayer, end: Micros): Work<Outcome | undefined> {
+/** Replays the run until `end`, and leaves checkpoints. Lists its first doomed or lost write, then its first violation. */
+export function* listFirstOutcomes(replayer: Replayer, end: Micros): Work<readonly Outcome[]> {
   const run = yield* replayer.restore(micros(-1));
   let firstLoss: Outcome | undefined;
   let firstViolation: ClusterEvent | undefined;
@@ -168,11 +168,12 @@ export function* findFirstOutcome(replayer: Replayer, end: Micros): Work<Outcome
     },
   });
   for (let at = micros(0); at < end && firstLoss === undefined; ) {
-    at = micros(Math.min(end, Math.max(at, run.dueAt) + CHECKPOINT_INTERVAL));
+    at = micros(Math.min(end, Math.max(at, run.dueAt) + CHECKPOINT_POLL_INTERVAL));
     yield* replayer.advance(run, at);
     replayer.timeline.checkpointIfDue(run);
   }
-  const [write] = listDoomed(run.state);
-  if (write !== undefined && write.acknowledgedAt < (firstLoss?.at ?? end)) return toLossOutcome(write);
-  return firstLoss ?? (firstViolation && (yield* identifyOutcome(replayer, firstViolation, end)));
+  const doomed = listDoomed(run.state).slice(0, 1).map(toLossOutcome);
+  const violation = firstViolation && (yield* identifyOutcome(replayer, firstViolation, end));
+  const losses = [...doomed, firstLoss ?? []].flat().sort((a, b) => a.at - b.at);
+  return violation === undefined ? losses : [...losses, violation];
 }

@@ -86,7 +86,11 @@ function* listQuorumSettings(cluster: ClusterConfig, { guarantee }: Concern): Ge
 function* listDisabledRules(cluster: ClusterConfig, { guarantee }: Concern): Generator<WeakSetting> {
   for (const { rule, violates } of VIOLATIONS_WITHOUT_RULE) {
     if (cluster.rules[rule]) continue;
-    const text = `${electsLeader(cluster) ? "Raft's" : "the"} safety rule “${labelRule(rule, hasController(cluster))}” was switched off`;
+    const label = `“${labelRule(rule, hasController(cluster))}”`;
+    const isForAvailability = violates.includes("Liveness") && !violates.includes(LOSS);
+    const text = isForAvailability
+      ? `the rule ${label} was off`
+      : `${electsLeader(cluster) ? "Raft's" : "the"} safety rule ${label} was switched off`;
     const fix = [{ kind: "setRule", rule, on: true } as const];
     yield { option: `rules.${rule}`, text, remedy: "the rule on", fix, isSuspect: violates.includes(guarantee) };
   }
@@ -95,7 +99,9 @@ function* listDisabledRules(cluster: ClusterConfig, { guarantee }: Concern): Gen
 function* listControllerSettings(cluster: ClusterConfig, controller: ControllerConfig): Generator<WeakSetting> {
   const { uncleanElection, dropFollowerAfter, lease, failsafe, failoverAfter } = controller;
   const change = (text: string, remedy: string, options: Partial<ControllerConfig>): WeakSetting => ({
-    ...{ option: `controller.${Object.keys(options)[0]}`, text, remedy },
+    option: `controller.${Object.keys(options)[0]}`,
+    text,
+    remedy,
     fix: [{ kind: "setController", options: { uncleanElection, dropFollowerAfter, lease, failsafe, ...options } }],
   });
   if (allowsUncleanElection(cluster))
@@ -117,7 +123,9 @@ function* listLeaderlessSettings(
 ): Generator<WeakSetting> {
   const current = leaderlessConfigOf(cluster);
   const change = (text: string, remedy: string, settings: Partial<LeaderlessConfig>): WeakSetting => ({
-    ...{ option: `leaderless.${Object.keys(settings)[0]}`, text, remedy },
+    option: `leaderless.${Object.keys(settings)[0]}`,
+    text,
+    remedy,
     fix: [{ kind: "setLeaderless", settings: { ...current, ...settings } }],
   });
   if (!asksBeforeWriting(cluster)) {

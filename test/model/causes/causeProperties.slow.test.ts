@@ -21,13 +21,17 @@ const harmlessAction: fc.Arbitrary<Action> = fc.oneof(
   at.map((time) => ({ at: time, do: "cut", from: "r2", to: "r3", for: "10ms" })),
 );
 
+/** After every story's loss. They lose all writes a second time. */
+const LATER_WIPES = ["r1", "r2", "r3"].map((name) => ({ at: "17.5s", do: "wipe", replica: name }));
+
 it.each(Object.entries<LossStory>(LOSS_STORIES))("the causes suffice, and each is necessary: %s", (_, story) => {
   const property = fc.property(fc.nat(100_000), fc.array(harmlessAction, { maxLength: 4 }), (seed, harmless) => {
     const { file, kept } = buildStory(story, seed, harmless);
     // An earlier fault may already have lost a write, which would then be the one to explain.
     fc.pre(countLosses({ ...file, until: "10s" }) === 0 && countLosses(file) > 0);
-    const { actions = [], settings = [] } = explainRun(compileFile(file)).causes ?? {};
-    expect(actions.filter((position) => position < kept.length)).toEqual([]);
+    const withWipes = { ...file, actions: [...file.actions, ...(seed % 2 === 0 ? LATER_WIPES : [])] };
+    const { actions = [], settings = [] } = explainRun(compileFile(withWipes)).causes ?? {};
+    expect(actions.filter((position) => position < kept.length || position >= file.actions.length)).toEqual([]);
     expect(settings).toEqual(Object.keys(story.settings ?? {}));
     const keepOnly = (positions: readonly number[]) =>
       file.actions.filter((_, position) => position < kept.length || positions.includes(position));

@@ -23,6 +23,11 @@ const NO_TRAFFIC = { workload: { writesPerSecond: 0, readsPerSecond: 0, searches
 const write = (at: string, client = "c1", draft = 1) => ({ at, do: "write", client, id: "p-043", draft });
 const read = (at: string, to: string) => ({ at, do: "read", client: "c2", id: "p-043", to });
 const isolateLeader = (at: string) => ({ at, do: "partition", groups: [["r1", "c1"]] });
+const wipeAll = (at: string) => ["r1", "r2", "r3"].map((replica) => ({ at, do: "wipe", replica }));
+const promoteStale = [
+  { at: "2s", do: "refuseWrites", replica: "r3" },
+  { at: "8s", do: "promote", replica: "r3" },
+];
 
 describe("the causes that an expert would name", () => {
   it.each(Object.entries<LossStory>(LOSS_STORIES))("%s", (_, story) => {
@@ -70,7 +75,7 @@ describe("the causes that an expert would name", () => {
   });
 
   it.each([
-    ["rejoin", /^This run violated “Leader stability”.*“pre-vote” was switched off, and r3 was isolated/],
+    ["rejoin", /^This run violated “Leader stability”.*“pre-vote” was off, and r3 was isolated/],
     ["stale-read", /“read confirmation” was switched off, and a partition/],
     ["split-brain", /two things came together: a partition .*, and r3 was promoted by force/],
   ])("the scenario %s", (name, summary) => {
@@ -86,6 +91,38 @@ describe("the candidates", () => {
       { at: "8s", do: "promote", replica: "r3" },
     ]);
     expect(causes).toEqual({ actions: [1, 2], settings: [] });
+  });
+
+  it.each(["8.8s", "15s"])("exclude faults at %s, after the loss, although they would lose the write too", (at) => {
+    const { causes, text } = explain(LED, [
+      ...promoteStale,
+      { at: "8.5s", do: "acceptWrites", replica: "r3" },
+      ...wipeAll(at),
+    ]);
+    expect(causes?.actions).toEqual([0, 1]);
+    expect(text).toContain(`${countLosses({ seed: 1, cluster: LED, actions: promoteStale })} writes were lost`);
+  });
+
+  it("count the repetitions of an action once", () => {
+    const { causes, text } = explain(LED, [
+      ...promoteStale,
+      { at: "2.1s", every: "100ms", do: "slow", replica: "r2", factor: 2 },
+    ]);
+    expect(causes?.actions).toEqual([0, 1]);
+    expect(text).not.toContain("limit");
+  });
+
+  it("exclude a change that makes the network better again", () => {
+    const { causes } = explain({ leader: "r1", mode: "async" }, [
+      { at: "3s", do: "setNetwork", loss: 1 },
+      { at: "6s", do: "setNetwork", loss: 0.01 },
+    ]);
+    expect(causes).toEqual({ actions: [0], settings: ["cluster.mode"] });
+  });
+
+  it("name the action that last chose a weak setting", () => {
+    const modes = ["async", "quorum", "async"].map((mode, index) => ({ at: `4.${index + 2}s`, do: "setMode", mode }));
+    expect(explain(LED, [...modes, isolateLeader("5s")]).causes).toEqual({ actions: [2, 3], settings: [] });
   });
 
   it("include a clock that was corrected before the write that its timestamp overruled", () => {
@@ -107,20 +144,27 @@ describe("the candidates", () => {
 
 describe("the answer says", () => {
   it("when no single change helps", () => {
-    const wipeAll = (at: string) => ["r1", "r2", "r3"].map((replica) => ({ at, do: "wipe", replica }));
-    const { causes, text } = explain(LED, [...wipeAll("5s"), ...wipeAll("5.01s")]);
+    const { causes, text } = explain(LED, [...wipeAll("5s"), ...wipeAll("5s")]);
     expect(causes?.actions.length).toBeGreaterThan(1);
     expect(text).toContain("No single change helps");
   });
 
-  it("when there were too many candidates", () => {
-    const noise = { at: "5.1s", every: "50ms", times: 30, do: "slow", replica: "r2", factor: 2, for: "10ms" };
-    const { text } = explain(LED, [
-      { at: "5s", do: "refuseWrites", replica: "r3" },
-      noise,
-      { at: "8s", do: "promote", replica: "r3" },
-    ]);
-    expect(text).toContain("limit of 24 candidates, and left 8 actions untested");
+  it("when there were too many candidates, and keeps the faults that were never repaired", () => {
+    const noise = Array.from({ length: 30 }, (_, index) => ({
+      at: `${3_000 + 50 * index}ms`,
+      do: "distance",
+      replica: "r2",
+      extra: `${1 + index}ms`,
+      for: "10ms",
+    }));
+    const { causes, text } = explain(LED, [...promoteStale, ...noise]);
+    expect(causes?.actions).toEqual([0, 1]);
+    expect(text).toMatch(/at least partly because.*limit of 24 candidates, and left 8 actions untested/s);
+  });
+
+  it("when writes were still being lost at the limit", () => {
+    const { text } = explain({ ...LED, mode: "async" }, [isolateLeader("5s")], { until: "160s" });
+    expect(text).toContain("limit of 2 min after the outcome");
   });
 
   it("when the cluster had been unhealthy for too long, and still tests the active fault", () => {

@@ -23,8 +23,8 @@ export function toWhyQuestion({ at, sequence, fact }: ClusterEvent): WhyQuestion
 export interface TestedCause {
   /** A sentence without a full stop, such as "At 5.000 s, r3 was killed". */
   readonly text: string;
-  /** The index of the command that began the fault or chose the setting; undefined for a setting of the configuration. */
-  readonly command: number | undefined;
+  /** The indexes of the commands that began the fault or chose the setting; none for a setting of the configuration. */
+  readonly commands: readonly number[];
   /** For a setting, its name in a scenario file, such as "cluster.mode". */
   readonly option: string | undefined;
   /** What the replay changed and what it showed, such as "Without it: nothing lost." */

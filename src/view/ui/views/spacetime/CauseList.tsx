@@ -20,7 +20,7 @@ async function openReplay(services: AppServices, { text, inputs }: TestedCause, 
 
 export function CauseList({ result }: { readonly result: CausesResult }): ReactNode {
   const services = useServices();
-  if (typeof result === "string") return <p>{result}</p>;
+  if (result.obstacle !== undefined) return <p>{result.obstacle}</p>;
   // A screen reader would announce every change of the count.
   if (!result.isDone)
     return (
@@ -36,7 +36,7 @@ export function CauseList({ result }: { readonly result: CausesResult }): ReactN
       <p className="strong">{summary}</p>
       <ul>
         {causes.map((cause) => (
-          <li key={`${cause.command} ${cause.option}`} className="border-above pad-y-1">
+          <li key={`${cause.commands} ${cause.option}`} className="border-above pad-y-1">
             <p>{cause.text}.</p>
             <p>
               <span className="muted">{cause.finding}</span>{" "}

@@ -54,8 +54,8 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   const { askWhy, selectInSpacetime } = store.getState();
   const context = useNarrationContext();
   const causes = useOutcomeCauses();
-  const isSearching = typeof causes === "object" && !causes.isDone;
-  const victim = typeof causes === "object" && causes.isDone ? causes.causes?.victim : undefined;
+  const isSearching = causes?.isDone === false;
+  const victim = causes?.isDone ? causes.causes?.victim : undefined;
   const followedId = useViewState((state) => victim?.item.id ?? selectDiagramItem(state));
   const itemName = useViewState(({ followedItem }) => (victim?.item ?? followedItem)?.latest?.payload.name);
   const selection = useViewState((state) => state.spacetimeSelection);
@@ -83,7 +83,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
     if (victim !== undefined) move({ pageEnds: [], target, scope: "item", isWidened: false });
   }, [victim, move]);
 
-  const hasOwnSubject = isSearching || showsVictim;
+  const hasOwnSubject = isSearching || victim !== undefined;
   useEffect(() => {
     if (answer === undefined || hasOwnSubject) return;
     // During playback, the explained event would scroll away.
@@ -98,7 +98,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   useEffect(() => selection && reveal(selection), [selection]);
 
   // A target that is missing is looked for on the page that ends with it, and then among all events.
-  const isMissing = loaded?.request === request && target && !isDrawn(content, target);
+  const isMissing = !isLoading && loaded.request === request && target && !isDrawn(content, target);
   useEffect(() => {
     if (!isMissing || target === undefined || target.at > store.getState().virtualNow) return;
     const end = addTime(target.at, TIME_AFTER_TARGET);

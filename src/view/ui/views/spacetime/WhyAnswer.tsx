@@ -91,13 +91,12 @@ interface WhyAnswerProps extends Pick<StepsProps, "context" | "onGo"> {
 export function WhyAnswer(props: WhyAnswerProps) {
   const { answer, causes, context, onClose } = props;
   const explanation = answer?.explanation;
-  const isSearching = typeof causes === "object" && !causes.isDone;
   return (
     <section className="stack pad-y-1" aria-label="Why" aria-live="polite">
       <div className="row wrap justify-between">
         <h3 className="medium">Why?</h3>
         <Button kind="quiet" onClick={onClose}>
-          {isSearching ? "Cancel" : "Close"}
+          {causes?.isDone === false ? "Cancel" : "Close"}
         </Button>
       </div>
       {causes !== undefined ? (
@@ -105,7 +104,7 @@ export function WhyAnswer(props: WhyAnswerProps) {
       ) : (
         explanation && <p>{withNamesAsOf(explanation.reason.at, () => formatExplanation(explanation, context))}</p>
       )}
-      <details open={typeof causes !== "object"}>
+      <details open={causes === undefined || causes.obstacle !== undefined}>
         <summary className="small-font">{causes === undefined ? "Step by step" : "Details"}</summary>
         <EventChain {...props} />
       </details>

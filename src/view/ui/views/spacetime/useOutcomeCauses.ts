@@ -7,8 +7,12 @@ import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
-/** A text says why there is no search. */
-export type CausesResult = CauseSearchState | string;
+/** `obstacle` says why there was no search, or why it failed. */
+export type CausesResult = CauseSearchState & { readonly obstacle?: string };
+
+function refuse(obstacle: string): CausesResult {
+  return { isDone: true, causes: undefined, obstacle };
+}
 
 function whyNoSearch(state: ViewState): string | undefined {
   if (hasOpenQuestion(state) || isUnanswered(state.scenario?.suspendedLesson?.progress))
@@ -31,10 +35,10 @@ export function useOutcomeCauses(): CausesResult | undefined {
     const search = async (isNew: boolean): Promise<void> => {
       const next = await session
         .query("causes", { at, sequence }, isNew)
-        .catch((error: unknown) => `The causes could not be tested: ${errorMessage(error)}`);
+        .catch((error: unknown) => refuse(`The causes could not be tested: ${errorMessage(error)}`));
       if (isCancelled) return;
       setResult(next);
-      if (typeof next !== "string" && !next.isDone) await search(false);
+      if (!next.isDone) await search(false);
     };
     void search(true);
     return () => {
@@ -42,5 +46,6 @@ export function useOutcomeCauses(): CausesResult | undefined {
       setResult(undefined);
     };
   }, [session, at, sequence, obstacle]);
-  return question && (obstacle ?? result ?? { isDone: false, replayCount: 0 });
+  if (question === undefined) return undefined;
+  return obstacle === undefined ? (result ?? { isDone: false, replayCount: 0 }) : refuse(obstacle);
 }
