@@ -30,6 +30,13 @@ test("the answer names the disabled rule, draws one victim, and opens a replay w
   expect(await runHash(page)).toBe(hash);
   await expectAccessible(page, "the causes of a loss", { inBothThemes: true });
 
+  await answer.getByText("Details").click();
+  await answer
+    .getByRole("button", { name: /killed r1/ })
+    .first()
+    .click();
+  await expect(steps.and(page.locator("[aria-current]"))).toHaveAccessibleName(/killed r1/);
+
   await answer.getByRole("button", { name: /^Open this replay.*With the rule on: nothing lost/ }).click();
   await expect(answer).toHaveCount(0);
   await expect(verdict(page)).not.toContainText("lost");

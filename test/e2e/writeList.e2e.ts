@@ -47,7 +47,9 @@ test("a lost write leads to its explanation, and to a moment at which it was onl
     .last()
     .getByRole("button", { name: /^Why\?/ })
     .press("Enter");
-  await expect(page.getByText(/^The acknowledged .* is lost, because/)).toBeVisible();
+  const answer = page.getByRole("region", { name: "Why", exact: true });
+  await expect(answer).toContainText("With shards, causes are not tested.");
+  await expect(answer.getByRole("button", { name: /lost/ }).first()).toBeVisible();
 
   const inShard = await openList(page, /^\d+ lost/);
   await expect(page.getByRole("dialog", { name: "Lost writes in shard A" })).toBeVisible();
