@@ -19,7 +19,7 @@ import { LOSS, listFellowVictims, type Outcome, OutcomeWatcher } from "./outcome
 import type { Replayer, Work } from "./replayer.ts";
 import { type Concern, fixSettings, listWeakSettings, type WeakSetting } from "./weakSettings.ts";
 
-/** `index` is that of the command that chose the setting, if one did. */
+/** For a setting, `index` refers to the command that chose it, if one did. */
 export type Candidate = ActionCandidate | (WeakSetting & { readonly index: number | undefined });
 
 export function isAction(candidate: Candidate): candidate is ActionCandidate {
