@@ -1,4 +1,4 @@
-/** Searches for the causes of an outcome in time slices. It works only while it is asked, so silence cancels a search. */
+/** Searches for the causes of an outcome in time slices. To cancel a search, stop calling `advance`. */
 import { deepEqual } from "../base/equality.ts";
 import { addTime, type Micros, maxTime, micros } from "../base/units.ts";
 import { findCauses } from "../model/causes/findCauses.ts";

@@ -51,6 +51,16 @@ const FORCED_PROMOTION = compileLoss({}, [
   { at: "5s", do: "promote", replica: "r3" },
 ]);
 
+/** The disk lies before the replays begin, so a replay without it has to repair it. */
+function compileLyingDisk(fault: object): RunInputs {
+  return compileLoss({}, [
+    { at: "1s", do: "disk", lies: true, syncTime: "5s", ...fault },
+    { at: "5s", do: "refuseWrites", replica: "r3", for: "3.1s" },
+    { at: "8s", do: "crash", replica: "r1" },
+    { at: "8s", do: "crash", replica: "r2", for: "100ms" },
+  ]);
+}
+
 /** Advances with every reading, so that a search takes several queries on any machine. */
 function createTickingClock(): RealClock {
   let now = 0;
@@ -115,6 +125,22 @@ describe("a search", () => {
     expect(await session.query("hashNow")).toEqual(await untouched.query("hashNow"));
     for (const each of [session, untouched]) await each.seek(seconds(5));
     expect(await session.query("hashNow")).toEqual(await untouched.query("hashNow"));
+  });
+
+  it("starts again from the playhead when an abandoned question is asked anew", async () => {
+    const session = await openSlicedSession(ISOLATION, seconds(3.8));
+    const event = (await findFirstLoss(session)).write.ended;
+    expect(await session.query("causes", event)).toMatchObject({ isDone: false });
+    await session.seek(END);
+    expect(await session.query("causes", event, true)).toMatchObject({ isDone: false });
+    expect((await search(session, event))?.summary).toMatch(/^\d+ writes were lost/);
+  });
+
+  it("takes an election as the question about the writes that the new leader lacks", async () => {
+    const session = await openPausedSession(UNCLEAN_ELECTION, END);
+    const election = (await session.pull()).events.findLast(({ fact }) => fact.kind === "becameLeader");
+    const answer = await search(session, assertDefined(election, "an election"));
+    expect(answer?.summary).toMatch(/will be lost.*unclean elections were allowed/);
   });
 
   it("answers a new question instead of an abandoned one", async () => {
@@ -216,6 +242,8 @@ describe.each([
   ["an unclean election", UNCLEAN_ELECTION, "cluster.controller.uncleanElection"],
   ["a scripted unclean election", markAllScripted(UNCLEAN_ELECTION), "cluster.controller.uncleanElection"],
   ["a forced promotion", FORCED_PROMOTION, undefined],
+  ["a disk that has long been lying", compileLyingDisk({ replica: "r2" }), undefined],
+  ["a disk that lies for a while", compileLyingDisk({ replica: "r2", for: "12s" }), undefined],
 ])("the replay without a cause of %s", (_, original, setting) => {
   it("loses nothing, and keeps its run hash in a link", async () => {
     const session = await openPausedSession(original, seconds(14));

@@ -28,10 +28,10 @@ export interface ActionCandidate extends ExecutedCommand {
   readonly earlyRepairs: readonly Pick<TimedCommand, "command" | "ends">[];
 }
 
-/** An action that is given this often is one candidate, so that its repetitions do not crowd out the others. */
+/** An action that occurs at least this often counts as one candidate, so that it does not crowd out the others. */
 const MIN_MERGED_REPETITIONS = 3;
 
-/** Requests are what the cluster is there for. The settings are candidates only if they are weak (`weakSettings.ts`). */
+/** Client requests are never blamed, and these settings are candidates only if they are weak (`weakSettings.ts`). */
 const EXCLUDED_KINDS: ReadonlySet<Command["kind"]> = new Set([
   ...(["write", "read", "search", "retry", "deleteCategory", "reembed", "setRates"] as const),
   ...(["setMode", "setQuorum", "setPolicy", "setRule", "setDegrade", "setLeaderless"] as const),

@@ -157,6 +157,6 @@ export function describeCauses(result: SearchResult): Omit<OutcomeCauses, "end" 
       inputs: trial.inputs,
     })),
     caveats: caveats.filter((caveat) => caveat !== false),
-    method: `Tested with ${plural(replayCount, "replay")} from ${formatClock(episode.start)} to ${formatClock(experiment.end)}${laterText}. The result describes this run, and is no general rule.`,
+    method: `Tested with ${plural(replayCount, "replay")} from ${formatClock(episode.start)} to ${formatClock(experiment.end)}${laterText}. The result applies to this run only.`,
   };
 }

@@ -10,7 +10,6 @@ import { monitorOf } from "../observers/monitor.ts";
 import { computeLosses } from "../observers/writes/lostWrites.ts";
 import { hasLeader } from "../protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../protocol/config/config.ts";
-import { isSetting } from "../protocol/config/settingParts.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { type ActionCandidate, listActions, mergeActions, removeActions } from "./actionCandidates.ts";
@@ -98,21 +97,25 @@ export class Experiment {
     const pastCount = this.#start.commands.length;
     const settings = new Map<string, Candidate>();
     let weakOptions: readonly string[] = [];
-    const adopt = (config: RunConfig, index: number | undefined, isPast: boolean): RunConfig => {
+    const adopt = (config: RunConfig, index: number | undefined, isPast: boolean): void => {
       const weakSettings = listWeakSettings(config, this.#concern);
       for (const setting of weakSettings)
         if (!weakOptions.includes(setting.option)) settings.set(setting.option, { ...setting, index });
       weakOptions = weakSettings.map(({ option }) => option);
       for (const option of isPast ? settings.keys() : []) if (!weakOptions.includes(option)) settings.delete(option);
-      return config;
     };
-    let config = adopt(initialConfig, undefined, true);
-    for (const [index, { at, command }] of commands.entries()) {
-      // A membership change may have scaled the quorums.
-      if (index === pastCount) config = adopt(this.#config, undefined, true);
-      if (at < this.#episode.outcomeAt && (isSetting(command) || command.kind === "leftOut"))
-        config = adopt(configAfterCommand(config, command), index, index < pastCount);
-    }
+    const follow = (initial: RunConfig, from: number, to: number, isPast: boolean): void => {
+      let config = initial;
+      adopt(config, undefined, true);
+      for (const [offset, { command }] of commands.slice(from, to).entries()) {
+        const { cluster } = config;
+        config = configAfterCommand(config, command);
+        if (config.cluster !== cluster) adopt(config, from + offset, isPast);
+      }
+    };
+    follow(initialConfig, 0, pastCount, true);
+    // The episode starts from the run's own configuration, because a membership change may have scaled the quorums.
+    follow(this.#config, pastCount, commands.findLastIndex(({ at }) => at <= this.#episode.outcomeAt) + 1, false);
     return [...settings.values()];
   }
 

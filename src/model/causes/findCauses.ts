@@ -12,7 +12,7 @@ import { traceVictim } from "./victimTrace.ts";
 
 const MAX_CANDIDATES = 24;
 
-/** Past the limit, it keeps the settings, then the actions that are never repaired, then the latest others. */
+/** If there are too many candidates, settings come first, then unrepaired faults, then the latest other actions. */
 function chooseCandidates({ candidates }: Experiment): readonly Candidate[] {
   const rank = (candidate: Candidate): number =>
     isAction(candidate) ? 1 + Math.sign(candidate.repairIndexes.length) : 0;

@@ -43,7 +43,7 @@ export interface Concern {
 const SAFE_LEASE_SHARE = 0.8;
 const LASTING_TOMBSTONES = seconds(86_400);
 
-function* listQuorumSettings(cluster: ClusterConfig, { guarantee }: Concern): Generator<WeakSetting> {
+function* listClusterSettings(cluster: ClusterConfig, { guarantee }: Concern): Generator<WeakSetting> {
   const { mode, writeQuorum, readQuorum, readPolicy, stalenessBound } = cluster;
   const majority = defaultQuorumSize(cluster.replicaCount);
   const raiseW: readonly Setting[] =
@@ -62,7 +62,12 @@ function* listQuorumSettings(cluster: ClusterConfig, { guarantee }: Concern): Ge
   }
   if (mode === "synchronous" && cluster.synchronousDegrades) {
     const fix = [{ kind: "setDegrade", synchronousDegrades: false } as const];
-    yield { option: "degrade", text: "synchronous replication could degrade", remedy: "degrading off", fix };
+    yield {
+      option: "degrade",
+      text: "synchronous replication could degrade",
+      remedy: "strict synchronous replication",
+      fix,
+    };
   }
   if (cluster.membershipChange === "atOnce") {
     const fix = [
@@ -143,10 +148,10 @@ function* listLeaderlessSettings(
   }
 }
 
-/** Every setting that has a safer value, whichever guarantee that serves. */
+/** Every setting that has a safer value, whether or not it matters to this guarantee. */
 function listImprovable({ cluster }: RunConfig, concern: Concern): readonly WeakSetting[] {
   return [
-    ...listQuorumSettings(cluster, concern),
+    ...listClusterSettings(cluster, concern),
     ...listDisabledRules(cluster, concern),
     ...(cluster.controller ? listControllerSettings(cluster, cluster.controller) : []),
     ...(hasLeader(cluster) ? [] : listLeaderlessSettings(cluster, concern)),
@@ -168,15 +173,17 @@ function fixOptions(config: RunConfig, concern: Concern, options: readonly strin
 /** A setting is weak if it changes why the guarantee does not hold, either alone or once all others are safe. */
 export function listWeakSettings(config: RunConfig, concern: Concern): readonly WeakSetting[] {
   const explainWith = (options: readonly string[]): string => {
-    const [[, { cluster, network }], withdrawals] = [fixOptions(config, concern, options), noWithdrawals()];
+    const [, { cluster, network }] = fixOptions(config, concern, options);
+    const withdrawals = noWithdrawals();
     recordRules(withdrawals, cluster);
     return whyNotGuaranteed(concern.guarantee, cluster, network, withdrawals);
   };
   const settings = listImprovable(config, concern);
   const all = settings.map(({ option }) => option);
+  const [currentReason, reasonWhenSafe] = [explainWith([]), explainWith(all)];
   return settings.filter(({ option, isSuspect }) => {
     const others = all.filter((other) => other !== option);
-    return isSuspect || explainWith([option]) !== explainWith([]) || explainWith(others) !== explainWith(all);
+    return isSuspect || explainWith([option]) !== currentReason || explainWith(others) !== reasonWhenSafe;
   });
 }
 

@@ -1,5 +1,5 @@
-// "Why?" explanations of lost writes and stale reads in a leaderless cluster match what happened, and those of stale
-// reads suggest a remedy.
+// "Why?" explanations of lost writes and stale reads in a leaderless cluster match what happened, and a stale read
+// comes with a remedy.
 import { afterAll, describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";

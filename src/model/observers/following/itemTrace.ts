@@ -57,7 +57,7 @@ export interface TracedMessage {
 
 export interface ItemTrace {
   readonly id: string;
-  /** The requests of the other traffic that are traced as if they were the user's, like the item's later writes. */
+  /** Background requests that are traced as if the user had sent them. So is every later write of the item. */
   readonly chosenRequests?: readonly RequestId[];
   readonly records: VersionRecord[];
   latest: FollowedItem["latest"];

@@ -82,9 +82,9 @@ function describeRates({ rates }: Extract<Command, { kind: "setRates" }>): strin
 export function describeControllerOptions({ options }: Extract<Command, { kind: "setController" }>): string {
   const { uncleanElection, dropFollowerAfter, lease, failsafe } = options;
   return [
-    `unclean elections ${uncleanElection === undefined ? "as the mode implies" : uncleanElection ? "on" : "off"}`,
+    `unclean elections ${uncleanElection === undefined ? "at the mode’s default" : uncleanElection ? "on" : "off"}`,
     lease === undefined ? "no lease" : `a ${formatDuration(lease)} lease${failsafe ? " in failsafe mode" : ""}`,
-    `silent followers ${dropFollowerAfter === undefined ? "awaited" : `dropped after ${formatDuration(dropFollowerAfter)}`}`,
+    `silent followers ${dropFollowerAfter === undefined ? "never dropped" : `dropped after ${formatDuration(dropFollowerAfter)}`}`,
   ].join(", ");
 }
 

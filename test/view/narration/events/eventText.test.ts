@@ -121,7 +121,7 @@ describe("describeEvent", () => {
         "Changed load balancing: round robin",
         "Changed the queue timeout: 800 ms",
         "Changed the queue timeout: off",
-        "Changed the controller’s options: unclean elections off, a 300 ms lease in failsafe mode, silent followers awaited",
+        "Changed the controller’s options: unclean elections off, a 300 ms lease in failsafe mode, silent followers never dropped",
         "Changed queue priority: reads last",
         "c1 deletes every product in “Tents”",
         "A backup was taken",

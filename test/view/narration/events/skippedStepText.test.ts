@@ -87,7 +87,7 @@ describe("a skipped script step", () => {
         "The script skips a step here: it would have set the replication mode to quorum",
         "The script would have set W to 3 and R to 1 here. Your setting stays: W at 2 and R at 2",
         "The script would have set degraded mode to allowed here. Your setting stays: not allowed",
-        "The script would have set the controller’s options to “unclean elections as the mode implies, a 300 ms lease, silent followers awaited” here. Your setting stays: “unclean elections as the mode implies, no lease, silent followers awaited”",
+        "The script would have set the controller’s options to “unclean elections at the mode’s default, a 300 ms lease, silent followers never dropped” here. Your setting stays: “unclean elections at the mode’s default, no lease, silent followers never dropped”",
         "The script would have set the read policy to bounded staleness here. Your setting stays: the leader",
         "The script would have set the heartbeat interval to 50 ms here. Your setting stays: 20 ms",
         "The script would have set the rule “pre-vote” to on here. Your setting stays: off",

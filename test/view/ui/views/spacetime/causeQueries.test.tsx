@@ -97,6 +97,14 @@ describe("no causes are searched for or shown", () => {
     expect(screen.queryByText(SUMMARY)).toBeNull();
   });
 
+  it("while a lesson with an open question is suspended", async () => {
+    const scenario = lessonNamed("one-write");
+    const suspendedLesson = { scenario, progress: await initialLessonProgress(scenario) };
+    const page = await renderDiagram();
+    act(() => page.store.patchState({ scenario: { ...scenario, lesson: undefined, suspendedLesson } }));
+    await expectOnlyChain(page, /lesson/);
+  });
+
   it("in a puzzle", async () => {
     const page = await renderDiagram();
     act(() => page.store.patchState({ scenario: assertDefined(loadBuiltInPuzzle("save-the-order"), "a puzzle") }));

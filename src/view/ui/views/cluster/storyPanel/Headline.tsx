@@ -27,8 +27,9 @@ export function StoryHeadline({ story }: { readonly story: Story }) {
     <div className="headline stack justify-start grow scroll-y">
       <h2 className="headline-sentence bold balanced">{headline}</h2>
       <p className="headline-reason">
-        {reason} {secondaryButton === undefined ? null : <StepButton step={secondaryButton} className="link-button" />}{" "}
-        {causesButton && button?.action.kind !== "why" && <StepButton step={causesButton} className="link-button" />}
+        {reason} {secondaryButton === undefined ? null : <StepButton step={secondaryButton} className="link-button" />}
+        {secondaryButton && causesButton && " · "}
+        {causesButton && <StepButton step={causesButton} className="link-button" />}
       </p>
       {question === undefined ? null : <p className="strong">{question}</p>}
       {button === undefined ? null : <StepButton step={button} className="button" />}
