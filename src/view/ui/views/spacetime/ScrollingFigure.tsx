@@ -24,6 +24,7 @@ interface ScrollingFigureProps {
   /** The buttons above and below the rows. */
   readonly earlier: ReactNode;
   readonly later: ReactNode;
+  readonly isTurningPage: boolean;
   readonly onScrollBack: () => void;
 }
 
@@ -58,7 +59,7 @@ function ArrowTargets({ layout, explanation }: { layout: DiagramLayout; explanat
 }
 
 export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
-  const { content, pixelsPerMs, explanation, target, earlier, later, onScrollBack } = props;
+  const { content, pixelsPerMs, explanation, target, earlier, later, isTurningPage, onScrollBack } = props;
   const [{ width, height, em }, observe] = useBoxSize();
   const scale = em / SMALL_FONT_SIZE;
   const layout = useMemo(
@@ -75,6 +76,7 @@ export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
     size: { width, height },
     pixelsPerMs,
     target,
+    isTurningPage,
     onScrollBack,
   });
   const { scroller, body, visibleTop, onScroll } = scrolling;

@@ -142,6 +142,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
             pixelsPerMs={pixelsPerMs}
             explanation={showsVictim ? undefined : explanation}
             target={target}
+            isTurningPage={loaded?.request.until !== until}
             onScrollBack={() =>
               !showsVictim && store.getState().isPlaying && until === undefined && showPages([content.now])
             }

@@ -15,6 +15,8 @@ interface ScrollOptions {
   readonly size: Pick<Box, "width" | "height">;
   readonly pixelsPerMs: number | undefined;
   readonly target: DiagramSelection | undefined;
+  /** True while another page is loading. The rows shown meanwhile may lack the one that the user has scrolled to. */
+  readonly isTurningPage: boolean;
   readonly onScrollBack: () => void;
 }
 
@@ -36,7 +38,7 @@ function findFocus({ rows, arrows, columns }: DiagramLayout, target: DiagramSele
 }
 
 export function useFigureScroll(options: ScrollOptions): FigureScroll {
-  const { layout, now, scale, size, pixelsPerMs, target, onScrollBack } = options;
+  const { layout, now, scale, size, pixelsPerMs, target, isTurningPage, onScrollBack } = options;
   const { store } = useServices();
   const scroller = useRef<HTMLDivElement>(null);
   const body = useRef<HTMLDivElement>(null);
@@ -69,6 +71,7 @@ export function useFigureScroll(options: ScrollOptions): FigureScroll {
   };
   const lastSubject = useRef("");
   const updateScroll = useEffectEvent((): void => {
+    if (isTurningPage) return;
     // A paused figure goes to each new step. During playback, it does so only while its end is visible.
     const end = store.getState().isPlaying ? undefined : [layout.rows.at(-1)?.step.id, now];
     const subject = JSON.stringify([focus.y, pixelsPerMs, end]);
@@ -79,8 +82,11 @@ export function useFigureScroll(options: ScrollOptions): FigureScroll {
     lastSubject.current = subject;
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: these move the rows within the viewport.
-  useLayoutEffect(() => updateScroll(), [layout, focus.y, size.height, scale]);
+  useLayoutEffect(() => updateScroll(), [layout, focus.y, size.height, scale, isTurningPage]);
   const onScroll = (): void => {
+    // The browser also scrolls when the rows take less room, which must not replace the user's place.
+    const isAnchorMissing = !layout.rows.some(({ step }) => step.id === anchor.current?.id);
+    if (isTurningPage && isAnchorMissing) return;
     readScroll();
     if (anchor.current !== undefined) onScrollBack();
   };
