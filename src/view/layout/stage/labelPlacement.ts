@@ -280,6 +280,9 @@ const CLIENT_OFFSETS = [0, 20, -20, 40, -40, 60, -60, 90, -90, 120, -120, 150, -
   .toSorted((a, b) => Math.abs(a.angle) + Math.abs(a.length - 1) - Math.abs(b.angle) - Math.abs(b.length - 1));
 
 const LABELLED_LINK_FACTOR = 1.65;
+/** A link of this length holds a short label and its arrow. */
+const MIN_LABELLED_LINK_LENGTH = 80;
+const LABELLED_ANGLES = [0, 20, -20].map((degrees) => (degrees * Math.PI) / 180);
 
 /** Space above a client for the status icon of its last request. */
 const STATUS_ICON_HEIGHT = 8;
@@ -308,8 +311,11 @@ export function placeClient(
   // Beside the top replica, there is space for a link that holds a labelled message.
   const usualLength =
     clientLinkLength(sizes) * (sizes.copySpace && !sizes.isTerse && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
+  const labelledLength = MIN_LABELLED_LINK_LENGTH / usualLength;
+  const labelledOffsets =
+    sizes.copySpace && labelledLength > 1 ? LABELLED_ANGLES.map((angle) => ({ angle, length: labelledLength })) : [];
   let placementUnderCard: ClientPlacement | undefined;
-  for (const { angle, length } of CLIENT_OFFSETS) {
+  for (const { angle, length } of [...labelledOffsets, ...CLIENT_OFFSETS]) {
     for (const side of sides) {
       const heading = { x: side * Math.cos(angle), y: verticalSign * Math.sin(angle) };
       const distanceToEdge =

@@ -11,7 +11,8 @@ import { buildLayoutInput, findLayoutOverlaps } from "../../../support/layoutChe
 
 const DESK = { width: 860, height: 540 };
 const PHONE = { width: 390, height: 335 };
-const LABEL = { width: 60, height: 26 };
+/** The arrow adds 14 units. */
+const LABEL = { width: 50, height: 20 };
 
 it.each([
   [3, DESK],
@@ -30,7 +31,7 @@ it.each([
       for (const receiver of layout.replicas.slice(1)) {
         const path = assertDefined(layout.pathBetween(replicaId(1), receiver.replicaId), "a link");
         const box = assertDefined(
-          placeOnTrack(findLabelTrack(path, LABEL, 1, layout.obstacles), progress, placed),
+          placeOnTrack(findLabelTrack(layout, path, LABEL, 1, layout.obstacles), progress, placed),
           "a place",
         );
         expect(isBoxFree(box, layout.obstacles)).toBe(true);
@@ -47,7 +48,7 @@ it("moves a label steadily towards its receiver", () => {
     variants: listFollowingVariants("plain", true),
   });
   const path = assertDefined(layout.pathBetween(replicaId(1), replicaId(2)), "a link");
-  const track = findLabelTrack(path, LABEL, 1, layout.obstacles);
+  const track = findLabelTrack(layout, path, LABEL, 1, layout.obstacles);
   const measureRest = (progress: number): number =>
     distance(centreOf(assertDefined(placeOnTrack(track, progress, []), "a place")), path.b);
   for (const progress of [0, 0.25, 0.5, 0.75])

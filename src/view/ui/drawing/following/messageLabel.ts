@@ -1,10 +1,11 @@
 /** A labelled message: a pill with an arrow, and a line along its route. */
 import type { MessageFrame } from "../../../../model/protocol/frame.ts";
-import { findLabelTrack, placeOnTrack } from "../../../layout/following/messageLabelPlacement.ts";
-import { type Box, boxCentredAt, direction, rayToEdge } from "../../../layout/geometry.ts";
+import { ARROW_LENGTH, findLabelTrack, placeOnTrack } from "../../../layout/following/messageLabelPlacement.ts";
+import type { Box, Segment } from "../../../layout/geometry.ts";
 import { flattenPath, type LinkPath } from "../../../layout/network/linkPaths.ts";
 import { travelProgress } from "../../../layout/network/messagePositions.ts";
 import type { Obstacles } from "../../../layout/stage/freeSpace.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { appendHtml, appendSvg, setVisible, writeAttribute, writeStyle } from "../figures/domUpdates.ts";
 
 export interface LabelledMessage {
@@ -14,6 +15,7 @@ export interface LabelledMessage {
   readonly hue: number;
   readonly isLost: boolean;
   readonly textSize: number;
+  readonly layout: StageLayout;
   readonly obstacles: Obstacles;
 }
 
@@ -23,38 +25,37 @@ export interface MessageLabel {
   readonly remove: () => void;
 }
 
-const ARROW_LENGTH = 14;
+function formatLine({ a, b }: Segment): string {
+  return `M${a.x} ${a.y}L${b.x} ${b.y}`;
+}
 
 export function createMessageLabel(labels: Element, routes: Element, message: LabelledMessage): MessageLabel {
-  const { flight, path, text, hue, isLost, textSize, obstacles } = message;
+  const { flight, path, text, hue, isLost, textSize, layout, obstacles } = message;
   const attributes = { "data-hue": hue, "data-lost": isLost ? "" : undefined };
   const element = appendHtml(labels, "span", "message-label", { ...attributes, "data-flight": flight.id });
   writeStyle(element, "font-size", `${textSize}px`);
   element.append(text);
   const size = { width: element.offsetWidth, height: element.offsetHeight };
-  const heading = direction(path.a, path.b);
-  const origin = { x: 0, y: 0 };
-  const base = rayToEdge(origin, heading, boxCentredAt(origin, size));
-  appendSvg(appendSvg(element, "svg"), "path", "", {
-    d: `M2-5.5L${ARROW_LENGTH} 0L2 5.5L5 0Z`,
-    transform: `matrix(${heading.x} ${heading.y} ${-heading.y} ${heading.x} ${base.x} ${base.y})`,
-  });
+  const arrow = appendSvg(appendSvg(element, "svg"), "path", "", { d: `M2-5.5L${ARROW_LENGTH} 0L2 5.5L5 0Z` });
   // A solid line would make a blocked link look healthy.
   const segments = flight.lostAt === undefined ? flattenPath(path) : [];
-  const d = segments.map(({ a, b }) => `M${a.x} ${a.y}L${b.x} ${b.y}`).join("");
+  const d = segments.map(formatLine).join("");
   const route = appendSvg(routes, "path", "message-route", { ...attributes, d });
-  const arrow = { x: ARROW_LENGTH * heading.x, y: ARROW_LENGTH * heading.y };
-  const outerSize = { width: size.width + Math.abs(arrow.x), height: size.height + Math.abs(arrow.y) };
+  const tether = appendSvg(routes, "path", "message-route message-tether", attributes);
   const partitionFraction = flight.lostAt === undefined ? undefined : path.partitionFraction;
-  const track = findLabelTrack(path, outerSize, partitionFraction ?? 1, obstacles);
+  const track = findLabelTrack(layout, path, size, partitionFraction ?? 1, obstacles);
 
   const move: MessageLabel["move"] = (now, otherLabels, isChosen) => {
     // A blocked message reaches the partition line after half of its time.
     const progress = Math.min(1, travelProgress(flight, now) * (partitionFraction === undefined ? 1 : 2));
     const box = placeOnTrack(track, progress, otherLabels);
     setVisible(element, box !== undefined);
+    writeAttribute(tether, "d", box?.tether && formatLine(box.tether));
     if (box === undefined) return undefined;
-    const [x, y] = [box.x - Math.min(0, arrow.x), box.y - Math.min(0, arrow.y)];
+    const { centre, arrowBase, heading } = box;
+    const [x, y] = [centre.x - size.width / 2, centre.y - size.height / 2];
+    const matrix = [heading.x, heading.y, -heading.y, heading.x, arrowBase.x - centre.x, arrowBase.y - centre.y];
+    writeAttribute(arrow, "transform", `matrix(${matrix.map((value) => value.toFixed(2)).join(" ")})`);
     writeStyle(element, "transform", `translate(${Math.round(x)}px, ${Math.round(y)}px)`);
     writeAttribute(element, "data-selected", isChosen ? "" : undefined);
     return box;
@@ -62,6 +63,7 @@ export function createMessageLabel(labels: Element, routes: Element, message: La
   const remove = (): void => {
     element.remove();
     route.remove();
+    tether.remove();
   };
   return { move, remove };
 }

@@ -79,7 +79,7 @@ function listMessages(
     const hue = messageHue(flight, config.cluster, stageHues(frame));
     const message = ofItem.get(id);
     const text = message ? formatLabel(message, isLost, isCompact) : (traffic.get(id) ?? "");
-    return [{ flight, path, text, hue, isLost, textSize, obstacles }];
+    return [{ flight, path, text, hue, isLost, textSize, layout, obstacles }];
   });
   return messages
     .sort((a, b) => Number(a.isLost) - Number(b.isLost) || linkPathLength(a.path) - linkPathLength(b.path))
