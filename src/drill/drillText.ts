@@ -86,7 +86,9 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   const config = configOfSetup(column.testedSetup);
   const [lostText] = describeCount(result.lostInTime, "lost", "lost");
   const lateText = `${lostText === undefined ? "" : "more "}acknowledged late and lost`;
-  const failedWrites = result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes");
+  const failedWrites = result.hasOutage
+    ? []
+    : describeCount(result.failedWrites, "unsuccessful write", "unsuccessful writes");
   const isUnguaranteed = !hasLoss(result) && result.risks.length > 0;
   const counts = [...describeCount(result.lostAfterTimeout, lateText, lateText), ...failedWrites];
   const notes = [

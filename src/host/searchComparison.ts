@@ -15,7 +15,7 @@ import { monitorOf } from "../model/observers/monitor.ts";
 import { findSearchableMirror } from "../model/observers/replication/replicaMirror.ts";
 import { leadingMember, measureLagAndQueue } from "../model/observers/replication/replicationLag.ts";
 import { listUnsearchableIds } from "../model/observers/search/unsearchableItems.ts";
-import { createLossLookup } from "../model/observers/writes/lostWrites.ts";
+import { createLossLookup } from "../model/observers/writes/lossLookup.ts";
 import { displacedByNewerWrites, versionPresenceNow } from "../model/observers/writes/unacknowledgedWrites.ts";
 import { LIMITS } from "../model/protocol/config/limits.ts";
 import { compareVersions, type Item, type Neighbour } from "../model/protocol/item.ts";

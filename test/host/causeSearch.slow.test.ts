@@ -140,7 +140,7 @@ describe("a search", () => {
     const session = await openPausedSession(UNCLEAN_ELECTION, END);
     const election = (await session.pull()).events.findLast(({ fact }) => fact.kind === "becameLeader");
     const answer = await search(session, assertDefined(election, "an election"));
-    expect(answer?.summary).toMatch(/will be lost.*unclean elections were allowed/);
+    expect(answer?.summary).toMatch(/(is|are) at risk.*unclean elections were allowed/);
   });
 
   it("answers a new question instead of an abandoned one", async () => {
@@ -193,7 +193,7 @@ describe("the question", () => {
     const { write } = await findFirstLoss(session);
     const answer = await search(session, write.ended);
     expect(answer?.causes).toMatchObject(ISOLATION_CAUSES);
-    expect(answer?.summary).toMatch(/will be lost/);
+    expect(answer?.summary).toMatch(/(is|are) at risk/);
     expect(answer?.victim?.item.operations).toContainEqual(
       expect.objectContaining({ success: write.ended, fate: "atRisk" }),
     );

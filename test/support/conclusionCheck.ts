@@ -25,7 +25,7 @@ const CLAIMS: readonly Claim[] = [
   [/(no|fewest) lost writes/, (run) => run.lost - run.recovered, () => 0],
   [/(no|fewest) discarded writes/, (run) => run.discarded, () => 0],
   [
-    /(no|fewest) failed writes/,
+    /(no|fewest) unsuccessful writes/,
     ({ clients, stalledWrites }) => failedShare(stalledWrites, clients.writes),
     shareTolerance,
   ],

@@ -56,7 +56,10 @@ export function areMostClientsStalled(shards: readonly ClusterOracle[]): boolean
 
 export const FAILING_CLIENT_CLAIMS: readonly NarrationClaim[] = [
   [/^(?:Most clients are|The client is) stalled$/, (t) => areMostClientsStalled([t])],
-  [/^(?:Some )?(?:writes|reads|searches|, | and )+ are failing$/i, (t, { input }) => areFailing(t, input)],
+  [
+    /^(?:Some )?(?:writes|reads|searches|, | and )+ are (?:failing|unsuccessful)$/i,
+    (t, { input }) => areFailing(t, input),
+  ],
   [/^What restores service$|^Try other settings, or undo the last change$|^They get no answer within /, hasFailure],
   [/^Too few replicas are available for a write quorum$/, (t) => !t.someoneSaves],
   [/^Too few replicas are available to answer$/, (t) => t.hasCut || t.members.some(({ id }) => !t.canVote(id))],

@@ -252,6 +252,7 @@ export function aFrame(parts: Partial<Frame> = {}): Frame {
     counters: calmCounters,
     requests: calmRequests,
     modes: [],
+    reportedAtRisk: [],
     pendingLosses: parts.doomedWrites ?? Math.max(...replicas.map(({ doomedCount }) => doomedCount)),
     doomedWrites: Math.max(...replicas.map(({ doomedCount }) => doomedCount)),
     receipts: [],

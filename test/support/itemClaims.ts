@@ -1,4 +1,5 @@
 // Checks a followed item's labels and captions against a replay of its own, which reads the replicas' memory.
+
 import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, isReplica } from "../../src/base/ids.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -11,6 +12,7 @@ import { linkKey } from "../../src/model/network/network.ts";
 import { addObserver } from "../../src/model/observers/combineObservers.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
+import { listStrandedWrites } from "../../src/model/observers/writes/strandedWrites.ts";
 import type { FollowedItem } from "../../src/model/protocol/following/followedItem.ts";
 import { compareVersions, type ItemPayload, type Operation, type Version } from "../../src/model/protocol/item.ts";
 import type { Message } from "../../src/model/protocol/network/messages.ts";
@@ -306,37 +308,47 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,
     "@ read % (?:from|through) @(, missing its own write|, which is stale)?": (client, text, by, stale) =>
       listAnswers(client, text, by).some(({ isStale }) => text === "nothing" || isStale === Boolean(stale)),
-    "# was acknowledged before this read began, but the answer lacked it": (value) =>
+    "# was acknowledged before this read began, so the answer is stale": (value) =>
       isAcknowledged(value) || initial.includes(parsePrice(value)),
     "The answer is not stale": () => {
       const [, client = "", text = "", by = ""] = READ.exec(whole) ?? [];
       return listAnswers(client, text, by).some(({ isStale }) => !isStale);
     },
-    "@ got no answer to its read": () => asked.size > answers.length,
+    "@'s read has failed|It got no answer, and has stopped waiting": () => asked.size > answers.length,
     "@ waits for (?:the answer to its read|a replica that takes .+)": (who) =>
       state.clients.some((one) => one.id === find(who) && one.openOperations.length > 0),
     "It has asked @": (name) =>
       state.clients.some(({ openOperations }) => openOperations.some(({ target }) => target === find(name))),
     "@ waits for # to be acknowledged": (_, value) => hasOutcome(value, "pending"),
     "@ learns that # is acknowledged": (_, value) => last.facts.includes("writeAcknowledged") && isAcknowledged(value),
+    "The acknowledgement of # reaches @ late": (value) =>
+      last.facts.includes("writeAcknowledged") && isAcknowledged(value),
+    "The (?:client had stopped waiting, so .*|acknowledgement was late: .*)": () =>
+      monitorOf(state).requests.writes.some(({ counts }) => counts.succeededLate > 0),
     "@ stops waiting for #": (_, value) => last.facts.includes("writeUnknown") && hasOutcome(value, "unknown"),
     "The outcome of # is unknown to @": (value) => hasOutcome(value, "unknown"),
     "@ gives up on #": (_, value) => hasOutcome(value, "failed"),
     "# was refused": (value) => hasOutcome(value, "failed"),
-    "No replica (?:has it|took .*)|# is gone from every disk": () => everyone().every((one) => lacks(one, it)),
-    "It was never acknowledged, so it does not count as lost|@ does not know that, because .*": () =>
+    "No replica (?:has it|took .*)|The write was refused, so nothing was written|# is gone from every disk": () =>
+      everyone().every((one) => lacks(one, it)),
+    "It was never acknowledged, so it does not count as lost|The outcome is unknown(?:: | to \\w+, because ).*": () =>
       hasOutcome(it, "unknown"),
     "@ has its acknowledgement, so the write is complete": () => isAcknowledged(it),
     "Every replica has it": () => everyone().every((one) => holds(one, it)),
     "Every replica has (?:it now|#)|# is on every replica": () => everyone().every((one) => shows(one, it)),
     "The write is only on @": (names) =>
       all(names, (one) => holds(one, it)) && everyone().some((one) => lacks(one, it)),
-    "# is acknowledged, and on (\\d) of \\d replicas": (value, count) =>
+    "# is acknowledged(?: late)?, and on (\\d) of \\d replicas": (value, count) =>
       isAcknowledged(value) &&
       (isVague(value) || everyone().filter((one) => holds(one, value)).length === Number(count)),
     "@ ha(?:s|ve) not applied it": (names) => all(names, (one) => isVague(it) || !shows(one, it)),
     "It is missing on @": (names) => all(names, (one) => isVague(it) || !shows(one, it)),
-    "# was acknowledged, but is at risk": (value) => isAmong(value, losses().pending),
+    "# was acknowledged, but is at risk": (value) =>
+      isAmong(value, [...losses().pending, ...listStrandedWrites(state, monitorOf(state).truth, losses())]),
+    "The new leader lacks it": () => everyone().some((one) => member(one).status.role === "leader" && lacks(one, it)),
+    "A new leader would lack it": () => everyone().some((one) => lacks(one, it)),
+    "No disk has it any more": () => everyone().every((one) => isVague(it) || !shows(one, it)),
+    "# was written earlier, but has a later timestamp": (value) => isLater(value, it),
     "# was acknowledged, but is lost|An acknowledged write is lost": () => isLost(it),
     "# was replaced by #( on every replica)?": (old, value, everywhere) =>
       isLater(value, old) && (!everywhere || everyone().every((one) => shows(one, value))),

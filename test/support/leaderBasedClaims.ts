@@ -425,7 +425,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   ],
   // Lost writes.
   [/^(\d+) acknowledged writes? (?:was|were) lost$/, (t, [, many]) => t.gone === Number(many)],
-  [/^(\d+) acknowledged writes? will be rolled back$/, (t, [, many]) => t.awaitingRollback === Number(many)],
+  [/^(\d+) acknowledged writes? (?:is|are) at risk$/, (t, [, many]) => t.awaitingRollback === Number(many)],
   [
     /^Only (r\d) (?:had (?:it|them)|has (?:it|them)(?=, and))(, and the new leader's log wins)?$/,
     (t, [, who = "", replaced]) =>

@@ -4,7 +4,8 @@ import { replicaId } from "../../src/base/ids.ts";
 import { buildCounts } from "../../src/model/observers/buildFrame.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
-import { countFailures } from "../../src/model/protocol/requests/requests.ts";
+import { OUTCOME_WORDS } from "../../src/model/protocol/requests/outcomes.ts";
+import { countFailures, FAILURE_STEPS } from "../../src/model/protocol/requests/requests.ts";
 import { type ClusterOracle, parseNumberWord, parseReplicaIds } from "./clusterOracle.ts";
 import type { NarrationClaim } from "./narrationChecker.ts";
 
@@ -14,14 +15,19 @@ function countsOf({ run: { state } }: ClusterOracle, name = "") {
   const counts = modes.find(({ mode }) => mode === name.toLowerCase());
   if (counts === undefined) throw new Error(`The run has not used the mode ${name}.`);
   const gone = counts.counters.acknowledgedWritesLost + counts.doomedWrites;
-  return { gone, endangered: gone + counts.stranded, failed: countFailures(counts.failures) };
+  return { gone, endangered: gone + counts.stranded.count, failures: counts.failures };
 }
 
 export const OUTCOME_CLAIMS: readonly NarrationClaim[] = [
   [
-    /^(\w+) mode lost (?:nothing|(\d+) writes?)(?:, (?:but|and) (\d+) (?:writes?|more) failed)?$/,
-    (t, [, mode, lost = 0, failed = 0]) =>
-      countsOf(t, mode).gone === Number(lost) && countsOf(t, mode).failed === Number(failed),
+    /^(\w+) mode lost (?:nothing|(\d+) writes?)(?:, with (\d+)(?: writes?)? (unknown|refused|late|not sent))?$/,
+    (t, [, mode, lost = 0, many, word]) => {
+      const { gone, failures } = countsOf(t, mode);
+      const step = FAILURE_STEPS.find((candidate) => OUTCOME_WORDS[candidate] === word);
+      return (
+        gone === Number(lost) && (step === undefined ? countFailures(failures) === 0 : failures[step] === Number(many))
+      );
+    },
   ],
   [/^(\w+) mode has (\d+) writes? at risk$/, (t, [, mode, many]) => countsOf(t, mode).endangered === Number(many)],
   [

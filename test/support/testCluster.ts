@@ -2,11 +2,13 @@
  * A cluster for scripted Raft tests, with fault helpers and a readable trace. Each replica has its own client, and the
  * safety checkers see every event.
  */
+
 import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, clientId, nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import { addTime, type Micros, millis, seconds, toSeconds } from "../../src/base/units.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { countWriteOutcomes } from "../../src/model/observers/requests/requestFigures.ts";
+import { createLossLookup } from "../../src/model/observers/writes/lossLookup.ts";
 import { receiptFrame } from "../../src/model/observers/writes/writeReceipts.ts";
 import type { ClusterConfig, Rules, RunConfig, WorkloadConfig } from "../../src/model/protocol/config/config.ts";
 import {
@@ -157,7 +159,12 @@ export class TestCluster {
     const { state } = this.watched.run;
     const { receipts, truth } = monitorOf(state);
     const found = receipts.findLast(({ write }) => write.operation.id === name);
-    return receiptFrame(state, truth.lineage, assertDefined(found, `a receipt for ${name}`));
+    return receiptFrame(
+      state,
+      truth.lineage,
+      assertDefined(found, `a receipt for ${name}`),
+      createLossLookup(state, truth),
+    );
   }
 
   /** The payloads of client events of one kind. */

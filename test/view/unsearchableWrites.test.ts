@@ -78,8 +78,8 @@ it("names the right cause in receipts, the story and explanations", async () => 
   await vi.waitFor(() => expect(store.getState().virtualNow).toBe(millis(2_400)));
   const state = store.getState();
   expect(state.searches.map((search) => describeSearchQuality(search).split(";")[0])).toEqual([
-    "Wrong: 1 not yet searchable",
-    "Wrong: 1 missing",
+    "Stale: 1 not yet searchable",
+    "Stale: 1 missing",
   ]);
   expect(selectStory(state).reason).toBe("r1 had the write, but had not refreshed its search index yet.");
   const causes = [];

@@ -34,7 +34,7 @@ const MEASURES: readonly Measure[] = [
   ["Writes discarded by restores", formatCount, (totals) => totals.writesDiscarded],
   ["Acknowledged writes missing", formatCount, (totals) => totals.acknowledgedWritesMissing, "unlessZero"],
   ["Writes requested", formatCount, (totals) => totals.writesRequested],
-  ["Failed writes", formatCount, (totals) => totals.writesUnsuccessful],
+  ["Unsuccessful writes", formatCount, (totals) => totals.writesUnsuccessful],
   ["Failed, acknowledged after timeout", formatCount, (totals) => totals.writesAcknowledgedAfterTimeout, "unlessZero"],
   ["Writes still waiting", formatCount, (totals) => totals.writesStalled, "unlessZero"],
   ["Longest write outage", formatMetricSeconds, (totals) => totals.longestWriteOutageSeconds],
@@ -77,7 +77,7 @@ const MEASURES: readonly Measure[] = [
 ];
 
 const METHOD_NOTE =
-  "Counts are totals over all seeds, latencies cover all answered requests, and other figures are means per run. A failed write timed out, was refused or was skipped. An outage is a client's wait from a request to its next success.";
+  "Counts are totals over all seeds, latencies cover all answered requests, and other figures are means per run. An unsuccessful write timed out, was refused or was skipped. An outage is a client's wait from a request to its next success.";
 const SHARDS_NOTE =
   "Outages and the time without a write quorum are for the worst shard. Exposure is the time in which some shard was stopped or one failure away from stopping. A partial answer lacks the results of a shard; incomplete searches were partial, failed or skipped.";
 

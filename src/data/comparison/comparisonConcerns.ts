@@ -141,7 +141,7 @@ const MEASURES_BY_CONCERN: Readonly<Record<Concern, readonly MeasureRow[]>> = {
     ["missing", "the fewest missing writes", WRITES, { isSecondary: true }],
   ],
   Availability: [
-    ["failedWrites", "the fewest failed writes", REQUEST_SHARE],
+    ["failedWrites", "the fewest unsuccessful writes", REQUEST_SHARE],
     ["writeOutage", "the shortest write outage", SECONDS, { isHarmless: hasNoWriteOutage }],
     ["failedReads", "the fewest failed reads or searches", REQUEST_SHARE],
     ["readOutage", "the shortest read or search outage", SECONDS, { isHarmless: hasNoReadOutage, isSecondary: true }],

@@ -104,9 +104,9 @@ function describeOmittedRequests(differences: readonly Difference[]): readonly s
       ),
     ];
     if (flatteredCases.length === 0) return [];
-    const requests = key === "failedWrites" ? "writes" : "reads and searches";
+    const requests = key === "failedWrites" ? "writes were unsuccessful" : "reads and searches failed";
     return [
-      `However, ${formatRange(flatteredCases, key, formatMetricShare)} of ${requests} failed with ${listNames(flatteredCases)}.`,
+      `However, ${formatRange(flatteredCases, key, formatMetricShare)} of ${requests} with ${listNames(flatteredCases)}.`,
     ];
   });
 }
@@ -180,7 +180,7 @@ const CAVEATS: Readonly<Partial<Record<Concern, (context: Context) => readonly s
       context,
       ({ stalled }) => stalled > 0,
       (subset) =>
-        `left ${formatRange(subset, "stalled", formatCount)} requests waiting at the end, which count as failed`,
+        `left ${formatRange(subset, "stalled", formatCount)} requests waiting at the end, which count as unsuccessful`,
     ),
     ...describeCases(context, answeredNothing, () => "answered no reads or searches at all"),
   ],

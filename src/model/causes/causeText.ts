@@ -97,7 +97,7 @@ function describeOutcome({
   // The writes that are lost even without one of the causes have other causes.
   const otherCount = Math.max(0, ...findings.map(([, { hasOutcome, lost }]) => (hasOutcome ? 0 : lost)));
   const count = Math.max(1, Math.min(lostCount, experiment.fellowVictims.size), lostCount - otherCount);
-  return `${plural(count, "write")} ${isPending ? "will be" : count === 1 ? "was" : "were"} lost`;
+  return `${plural(count, "write")} ${isPending ? `${count === 1 ? "is" : "are"} at risk` : `${count === 1 ? "was" : "were"} lost`}`;
 }
 
 function describeTrial({ guarantee, victim }: Outcome, trial: Trial): string {

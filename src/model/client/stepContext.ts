@@ -13,8 +13,11 @@ import { type ClientOperation, type ClientState, operationFrame } from "./state.
 
 export type ClientEffect =
   | { readonly kind: "send"; readonly to: ReplicaId; readonly message: Message }
-  /** `willRetry` marks a timeout after which the client tries again. Unlike `event`, it does not feed the run hash. */
-  | { readonly kind: "report"; readonly event: ClientEvent; readonly willRetry?: boolean };
+  /**
+   * `willRetry` marks a timeout after which the client tries again, and `isLate` an acknowledgement after it has given
+   * up. Unlike `event`, they do not feed the run hash.
+   */
+  | { readonly kind: "report"; readonly event: ClientEvent; readonly willRetry?: boolean; readonly isLate?: true };
 
 /** The way in which clients write to one cluster type. */
 interface WriteRouting {

@@ -100,7 +100,13 @@ function recordClient(state: ClusterState, fact: ClientEvent): void {
   }
 }
 
-export function reportClientEvent(state: ClusterState, at: Micros, clientId: ClientId, fact: ClientEvent): void {
+export function reportClientEvent(
+  state: ClusterState,
+  at: Micros,
+  clientId: ClientId,
+  fact: ClientEvent,
+  isLate?: true,
+): void {
   recordClient(state, fact);
-  emit(state, at, { source: "client", clientId, fact });
+  emit(state, at, { source: "client", clientId, fact, ...(isLate && { isLate }) });
 }

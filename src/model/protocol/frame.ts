@@ -15,6 +15,7 @@ import type { MetadataFrame } from "./leaderless/metadata.ts";
 import type { Members, Membership, OperatorRequest } from "./membership/membership.ts";
 import type { MessageSummary } from "./network/messageSummary.ts";
 import type { MessageShape } from "./network/messages.ts";
+import type { RequestId } from "./replication/log.ts";
 import type { ReplicaFrame } from "./replication/replicaFrame.ts";
 import type { ReplicaStatus } from "./replication/step.ts";
 import type { ClientFrame } from "./requests/clientFrame.ts";
@@ -217,6 +218,8 @@ export interface Frame {
   readonly doomedWrites: number;
   /** How many of the lost and doomed writes are shown as only at risk. */
   readonly pendingLosses: number;
+  /** The writes that a `writeLost` event has reported, but that are only at risk while their leader still serves them. */
+  readonly reportedAtRisk: readonly RequestId[];
   /** Absent if there are none. */
   readonly stranded?: StrandedWrites | undefined;
   /** Number of answers to clients by their quality; undefined if no observer measures it. */

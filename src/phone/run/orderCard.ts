@@ -7,9 +7,9 @@ import { findPhoneOrders, phoneOrderId } from "../../data/classroom/phoneOrders.
 import { datasetByName } from "../../data/datasets/dataset.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { monitorOf } from "../../model/observers/monitor.ts";
-import { userWriteOutcomes } from "../../model/observers/writes/lostWrites.ts";
-import { receiptFrame } from "../../model/observers/writes/writeReceipts.ts";
-import { listAwaitedReplicas, type Receipt, type UserWriteOutcome } from "../../model/protocol/requests/receipt.ts";
+import { createLossLookup } from "../../model/observers/writes/lossLookup.ts";
+import { listUserWriteOutcomes, receiptFrame } from "../../model/observers/writes/writeReceipts.ts";
+import { listAwaitedReplicas, type Receipt } from "../../model/protocol/requests/receipt.ts";
 import { findProductImage } from "../../view/ui/drawing/productImages/findProductImage.ts";
 
 export interface OrderCard {
@@ -33,8 +33,7 @@ function describeReplicas({ state }: Run, replicas: readonly ReplicaId[]): strin
 }
 
 function describeOutcome(
-  outcome: UserWriteOutcome,
-  { clientId, startedAt, latency, lacksMetadata }: Receipt,
+  { outcome, clientId, startedAt, latency, lacksMetadata }: Receipt,
   othersLost: number,
 ): readonly [string, string] {
   const clientName = `Client ${nameOf(clientId)}`;
@@ -44,6 +43,10 @@ function describeOutcome(
       return ["Order sent.", `${clientName} is waiting for an acknowledgement.`];
     case "acknowledged":
       return ["Your order is confirmed.", acknowledgedText];
+    case "succeededLate":
+      return ["Your order was confirmed late.", `${acknowledgedText} ${clientName} had already stopped waiting.`];
+    case "skipped":
+      return ["Your order was not sent.", `${clientName} had too many requests open.`];
     case "atRisk":
       return ["Your order is at risk.", `${acknowledgedText} Too few replicas have it.`];
     case "lost":
@@ -56,11 +59,11 @@ function describeOutcome(
     case "discarded":
       return ["A restore discarded your order.", acknowledgedText];
     case "unknown":
-      return ["Your order timed out.", `${clientName} does not know whether the write succeeded.`];
+      return ["Your order’s outcome is unknown.", `${clientName} timed out, but the write may have succeeded.`];
     case "failed":
       return [
-        "Your order failed.",
-        lacksMetadata ? "The write was refused without the metadata’s leader." : "The write was never acknowledged.",
+        "Your order was refused.",
+        lacksMetadata ? "The write was refused without the metadata’s leader." : "Nothing was written.",
       ];
   }
 }
@@ -84,13 +87,14 @@ export function buildOrderCard(run: Run, phoneNumber: number): OrderCard | undef
       isLost: false,
     };
   }
-  const outcomes = userWriteOutcomes(run.state, monitorOf(run.state));
-  const receipt = receiptFrame(run.state, truth.lineage, record);
-  const outcome = outcomes.get(phoneOrderId(phoneNumber)) ?? receipt.outcome;
+  const lossOf = createLossLookup(run.state, truth);
+  const outcomes = listUserWriteOutcomes(receipts, lossOf);
+  const receipt = receiptFrame(run.state, truth.lineage, record, lossOf);
+  const { outcome } = receipt;
   const othersLost = [...orders.keys()].filter(
     (otherPhone) => otherPhone !== phoneNumber && outcomes.get(phoneOrderId(otherPhone)) === "lost",
   );
-  const [title, subtitle] = describeOutcome(outcome, receipt, othersLost.length);
+  const [title, subtitle] = describeOutcome(receipt, othersLost.length);
   const runningReplicas = run.state.replicas.flatMap(({ id, alive, status }) =>
     alive ? { replicaId: id, awaited: status.awaited } : [],
   );

@@ -10,6 +10,7 @@ import type { Frame } from "../../model/protocol/frame.ts";
 import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import type { ReplicaFrame } from "../../model/protocol/replication/replicaFrame.ts";
 import type { ClientFrame } from "../../model/protocol/requests/clientFrame.ts";
+import { countUnsuccessful } from "../../model/protocol/requests/requests.ts";
 import type { LagSample } from "../../model/protocol/samples.ts";
 import type { ShardNames } from "../../model/protocol/shards/shards.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
@@ -22,7 +23,6 @@ import { closeWhy } from "./layout/viewActions.ts";
 import { addConflictMarks } from "./leaderless/conflictMarks.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membership/membershipView.ts";
 import { listOpenViews, withViews } from "./openViews.ts";
-import { countFailedSearches, countFailedWrites } from "./requests/failedRequests.ts";
 import { createOutageCollector } from "./requests/outageHistory.ts";
 import {
   type ClientSummary,
@@ -174,6 +174,7 @@ function shardFacts(before: RunState & ShardSelection, frame: Frame) {
     requests: keepIfEqual(before.requests, (totals && sharded?.requests) ?? frame.requests),
     doomedWrites: totals?.doomedWrites ?? doomedWrites,
     pendingLosses: (totals ?? frame).pendingLosses,
+    reportedAtRisk: keepIfEqual(before.reportedAtRisk, frame.reportedAtRisk),
     modeResults: keepIfEqual(before.modeResults, sumModeCounts(isOverview ? sharded.shards : [frame])),
     stranded: keepIfEqual(before.stranded, (totals ?? frame).stranded),
     verdicts: keepIfEqual(before.verdicts, totals?.verdicts ?? verdicts),
@@ -239,8 +240,8 @@ function updatePeaks(before: RunState, past: LaneSeries, { frame, branchPoint, l
   };
   const now = {
     stale: frame.searchQuality?.stale ?? 0,
-    empty: countFailedSearches(clusterFacts),
-    failedWrites: countFailedWrites(clusterFacts),
+    empty: countUnsuccessful(clusterFacts.requests.searches),
+    failedWrites: countUnsuccessful(clusterFacts.requests.writes),
     lag: longestLag(lanes),
   };
   if (frame.runId !== before.runId || frame.preview !== undefined) return now;

@@ -1,13 +1,6 @@
 /** What the failover drill knows about a run that was opened from its table. */
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import {
-  countFailures,
-  countUnsuccessful,
-  NO_FAILURES,
-  type RequestKind,
-  type RequestStatus,
-} from "../../model/protocol/requests/requests.ts";
 import type { RunState } from "./runState.ts";
 
 /** A time to which the large button advances. `label` is the button's text until then. */
@@ -83,19 +76,4 @@ export function selectShownWrongAnswer(
 ): WrongAnswer | undefined {
   const wrongAnswer = selectDrillResult(state)?.wrongAnswer;
   return !state.isPlaying && state.virtualNow === wrongAnswer?.at ? wrongAnswer : undefined;
-}
-
-/** The failed requests as the drill counts them; undefined unless its result applies. */
-export function countDrillFailures(
-  state: RunWithHistory & Pick<RunState, "requests">,
-): Readonly<Record<RequestKind, number>> | undefined {
-  const { requests } = state;
-  const leftOut = selectDrillResult(state)?.isolatedClients;
-  if (requests === undefined || leftOut === undefined) return undefined;
-  const count = (status: RequestStatus): number =>
-    leftOut.reduce(
-      (remaining, name) => remaining - countFailures(status.failuresByClient[name] ?? NO_FAILURES),
-      countUnsuccessful(status),
-    );
-  return { writes: count(requests.writes), reads: count(requests.reads), searches: count(requests.searches) };
 }

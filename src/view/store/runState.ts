@@ -30,6 +30,7 @@ import type { Version } from "../../model/protocol/item.ts";
 import type { PartitionConflict } from "../../model/protocol/leaderless/conflict.ts";
 import type { MetadataFrame } from "../../model/protocol/leaderless/metadata.ts";
 import type { Members, Membership } from "../../model/protocol/membership/membership.ts";
+import type { RequestId } from "../../model/protocol/replication/log.ts";
 import type { DiskFrame, LeaderlessFrame } from "../../model/protocol/replication/replicaFrame.ts";
 import type { FaultConditions, IndexRebuild, Role, Takeover } from "../../model/protocol/replication/step.ts";
 import type { MissedWrite } from "../../model/protocol/requests/clientFrame.ts";
@@ -203,6 +204,7 @@ export interface RunState {
   /** Acknowledged writes that the live leader with the highest term does not have, but that are still on some disk. */
   readonly doomedWrites: number;
   readonly pendingLosses: number;
+  readonly reportedAtRisk: readonly RequestId[];
   /** The modes that the run has used. The current mode comes last. */
   readonly modeResults: readonly ModeResult[];
   /** In the shard overview, the total of all shards, without holders. */
@@ -277,6 +279,7 @@ export function createEmptyRunState(): RunState {
     requests: undefined,
     doomedWrites: 0,
     pendingLosses: 0,
+    reportedAtRisk: [],
     modeResults: [],
     stranded: undefined,
     searchQuality: undefined,

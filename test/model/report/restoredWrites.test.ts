@@ -8,7 +8,8 @@ import { loadWordTable } from "../../../src/data/wordVectors/wordTable.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { userWriteOutcomes } from "../../../src/model/observers/writes/lostWrites.ts";
+import { createLossLookup } from "../../../src/model/observers/writes/lossLookup.ts";
+import { listUserWriteOutcomes } from "../../../src/model/observers/writes/writeReceipts.ts";
 import { caseCount } from "../../support/cases.ts";
 import { compileInputs, compileRun } from "../../support/compileInputs.ts";
 import { createPicker } from "../../support/seededPicker.ts";
@@ -103,7 +104,8 @@ describe("losing every disk", () => {
 
   it("leaves each write's receipt with the right outcome", () => {
     const { state } = replay(compileInputs(afterBackup(DISASTER)), datasetByName("products"), millis(5_000));
-    expect([...userWriteOutcomes(state, monitorOf(state)).values()]).toEqual([
+    const { receipts, truth } = monitorOf(state);
+    expect([...listUserWriteOutcomes(receipts, createLossLookup(state, truth)).values()]).toEqual([
       ...Array(4).fill("acknowledged"),
       ...Array(2).fill("lost"),
       ...Array(3).fill("discarded"),

@@ -83,7 +83,7 @@ function findContradiction(
   });
   if (/All shards are available|is the new leader/.test(headline) && hasStuckClient) return "a client cannot write";
   if (/Writes continue|still acknowledges|would stop writes/.test(headline) && !hasWritten) return "no write succeeded";
-  if (/^Writes (?:have stopped|.*are failing)|No client can write|No shard/.test(headline) && hasWritten)
+  if (/^Writes (?:have stopped|.*are unsuccessful)|No client can write|No shard/.test(headline) && hasWritten)
     return "writes succeeded";
   if (!/cannot acknowledge/.test(headline)) return undefined;
   const { term } = assertDefined(

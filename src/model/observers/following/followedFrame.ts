@@ -1,11 +1,13 @@
 /** Describes a traced item for a frame: which copies are stale or in conflict, and what has become of each write. */
+
 import { type Micros, millis } from "../../../base/units.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import { causallyFollows } from "../../leaderless/conflictResolution.ts";
 import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { FollowedItem, ItemWrite, SentWrite, WriteFate } from "../../protocol/following/followedItem.ts";
+import { isAcknowledged } from "../../protocol/requests/outcomes.ts";
 import { monitorOf } from "../monitor.ts";
-import { computeLosses } from "../writes/lostWrites.ts";
+import { createLossLookup } from "../writes/lossLookup.ts";
 import { hasWrite } from "../writes/writeReceipts.ts";
 import type { DiskCopy, ItemTrace } from "./itemTrace.ts";
 import { listMessagesInFlight } from "./messageTracking.ts";
@@ -23,16 +25,11 @@ interface FrameContext {
   readonly conflict: readonly VersionRecord[];
 }
 
-/** Agrees with the counters, which decide when a write is lost and when it is only at risk. */
 function createLossFinder(state: ClusterState): LossFinder {
-  const monitor = monitorOf(state);
-  const { doomed, pending } = computeLosses(state, monitor);
-  const lostWrites = [...doomed, ...monitor.receipts.flatMap(({ isLost, write }) => (isLost ? write : []))];
-  const losses = new Map([
-    ...lostWrites.map(({ requestId }) => [requestId, "lost"] as const),
-    ...pending.map(({ requestId }) => [requestId, "atRisk"] as const),
-  ]);
-  return ({ requestId, loss }) => losses.get(requestId) ?? loss;
+  const { truth, receipts } = monitorOf(state);
+  const lossOf = createLossLookup(state, truth);
+  const lostRequestIds = new Set(receipts.flatMap(({ isLost, write }) => (isLost ? write.requestId : [])));
+  return ({ requestId, loss }) => lossOf({ requestId, isLost: lostRequestIds.has(requestId) }) ?? loss;
 }
 
 function hasSeen(laterRecord: VersionRecord, { positions }: VersionRecord): boolean {
@@ -78,8 +75,8 @@ function findReplacement(context: FrameContext, record: VersionRecord): VersionR
     .sort(compareRecords)[0];
 }
 
-function isAcknowledgedDelete({ version, isAcknowledged }: VersionRecord): boolean {
-  return isAcknowledged && version.payload === undefined;
+function isAcknowledgedDelete(record: VersionRecord): boolean {
+  return record.isAcknowledged && record.version.payload === undefined;
 }
 
 /** A tombstone expires, and leaves the item absent. */
@@ -106,7 +103,7 @@ function findFate(
     isAcknowledgedDelete(record) && !hasLeader(context.state.config.cluster) && !isOnDisk(context, record);
   if (hasExpired && disks.some(({ copy, visibleRecords }) => !copy.isStopped && visibleRecords.length > 0))
     return "resurrected";
-  if (outcome === "acknowledged") return "spreading";
+  if (isAcknowledged(outcome)) return "spreading";
   return record.positions.length > 0 && !isOnDisk(context, record) ? "rolledBack" : "unknown";
 }
 
@@ -119,14 +116,15 @@ function describeWrite(context: FrameContext, write: SentWrite): readonly ItemWr
     .map(([id]) => id);
   const replacement = findReplacement(context, record);
   const fate = findFate(context, write, record, replacement !== undefined);
-  const replacedBy = fate === "replaced" ? replacement : undefined;
+  const isLeaderless = !hasLeader(context.state.config.cluster);
+  const replacedBy = fate === "replaced" || (fate === "lost" && isLeaderless) ? replacement : undefined;
   return [
     {
       ...write,
       fate,
       holders,
       replacedBy: replacedBy?.version,
-      wasConcurrent: replacedBy !== undefined && !hasSeen(replacedBy, record),
+      wasConcurrent: fate === "replaced" && replacedBy !== undefined && !hasSeen(replacedBy, record),
     },
   ];
 }
@@ -136,7 +134,8 @@ export function buildFollowedItem(state: ClusterState, trace: ItemTrace, shard: 
   const { id, records, latest, step, stepCount, hasLaterFault } = trace;
   const context = { state, trace, findLoss: createLossFinder(state), conflict: findConflict(trace) };
   const { conflict, findLoss } = context;
-  const newest = findNewest(records.filter((record) => record.isAcknowledged && findLoss(record) === undefined));
+  const isKept = (record: VersionRecord): boolean => (findLoss(record) ?? "atRisk") === "atRisk";
+  const newest = findNewest(records.filter((record) => record.isAcknowledged && isKept(record)));
   const isStale = (visibleRecords: readonly VersionRecord[]): boolean =>
     newest !== undefined &&
     isOlderThan(records, visibleRecords, newest) &&

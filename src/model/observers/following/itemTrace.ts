@@ -13,6 +13,7 @@ import type {
 } from "../../protocol/following/followedItem.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
 import type { StepPosition } from "../../protocol/steps/steps.ts";
+import type { TruthAtRequest } from "../search/staleAnswers.ts";
 import type { VersionRecord } from "./versionRecords.ts";
 
 export interface LoggedWrite {
@@ -42,8 +43,8 @@ export interface ReplicaTrace {
 
 export interface OperationTrace {
   operation: ItemRead | SentWrite;
-  /** For a read: the client's own newest acknowledged write when it began, and anybody's. */
-  readonly requiredRecords: readonly VersionRecord[];
+  /** For a read: the item's newest acknowledged version when the read began, and the client's own newest write. */
+  readonly expected?: { readonly truth: TruthAtRequest | undefined; readonly own: VersionRecord | undefined };
 }
 
 export interface TracedMessage {

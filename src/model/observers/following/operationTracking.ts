@@ -4,14 +4,17 @@ import { assertDefined } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
 import { type ClientId, clientSlotOf, isReplica } from "../../../base/ids.ts";
 import type { ClientRequest } from "../../client/state.ts";
-import type { ClusterView } from "../../cluster/observer.ts";
+import type { ClientEffect } from "../../client/stepContext.ts";
+import type { ClusterState } from "../../cluster/state.ts";
 import type { ClientRecord } from "../../cluster/world.ts";
 import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { ClientEvent } from "../../protocol/events/events.ts";
 import { type ItemRead, type ItemStep, isReadRepair, type SentWrite } from "../../protocol/following/followedItem.ts";
 import { partsOfRequest, requestIdOf } from "../../protocol/replication/log.ts";
+import { monitorOf } from "../monitor.ts";
+import { isStaleRead, latestAcknowledged } from "../search/staleAnswers.ts";
 import type { ItemTrace, OperationTrace } from "./itemTrace.ts";
-import { findNewest, isOlderThan, resolveRequest, toVersions, type VersionRecord } from "./versionRecords.ts";
+import { findNewest, isAt, isOlderThan, resolveRequest, toVersions, type VersionRecord } from "./versionRecords.ts";
 
 /** How many finished operations are kept. Background operations are counted separately, so they displace no others. */
 const MAX_USER_OPERATIONS = 30;
@@ -44,7 +47,7 @@ function isWrittenBy(clientId: ClientId, { requestId }: VersionRecord): boolean 
 
 function beginOperation(
   trace: ItemTrace,
-  cluster: ClusterView,
+  cluster: ClusterState,
   clientId: ClientId,
   request: ClientRequest,
 ): OperationTrace | undefined {
@@ -63,10 +66,7 @@ function beginOperation(
     trace.latest = content ?? trace.latest;
     const { version } = resolveRequest(trace.records, requestId, content?.payload);
     const isBackground = !isChosen && !request.isBulk && !cluster.writes.some((write) => write.requestId === requestId);
-    return addOperation(trace, {
-      operation: { ...commonFields, kind: "write", version, isBackground },
-      requiredRecords: [],
-    });
+    return addOperation(trace, { operation: { ...commonFields, kind: "write", version, isBackground } });
   }
   const readIndex = trace.orderedReads.indexOf(clientId);
   if (readIndex >= 0) trace.orderedReads.splice(readIndex, 1);
@@ -74,46 +74,54 @@ function beginOperation(
   const isBackground = !isChosen && (firstAttempt?.isBackground ?? readIndex < 0);
   const acknowledged = trace.records.filter(({ isAcknowledged, loss }) => isAcknowledged && loss !== "discarded");
   const isCoordinated = !hasLeader(cluster.config.cluster);
-  const ownWrites = acknowledged.filter((record) => isWrittenBy(clientId, record));
+  const own = findNewest(acknowledged.filter((record) => isWrittenBy(clientId, record)));
   return addOperation(trace, {
     operation: { ...commonFields, kind: "read", versions: [], missed: undefined, isBackground, isCoordinated },
-    requiredRecords: [ownWrites, acknowledged].flatMap((records) => findNewest(records) ?? []),
+    expected: { truth: latestAcknowledged(monitorOf(cluster).truth, trace.id), own },
   });
 }
 
-function applyEvent(
-  { records, replicas }: ItemTrace,
-  { operation, requiredRecords }: OperationTrace,
-  event: ClientEvent,
+/** Whether a read is stale is judged as for the counter of stale results. This only names the write that it missed. */
+function findMissedWrite(
+  { id, records }: ItemTrace,
+  cluster: ClusterState,
+  { operation, expected }: OperationTrace,
+  { input }: ClientRecord,
   answer: readonly VersionRecord[],
+): ItemRead["missed"] {
+  const reply = input.kind === "message" && input.message.kind === "clientReply" ? input.message.answer : undefined;
+  if (expected?.truth === undefined || reply?.kind !== "answered" || reply.answer.kind !== "item") return undefined;
+  const { truth, own } = expected;
+  if (!isStaleRead(monitorOf(cluster), id, truth, reply.answer, reply)) return undefined;
+  const record =
+    own !== undefined && isOlderThan(records, answer, own)
+      ? own
+      : records.findLast((candidate) => isAt(candidate, truth.version));
+  return record && { version: record.version, isOwn: isWrittenBy(operation.clientId, record) };
+}
+
+function applyEvent(
+  operation: ItemRead | SentWrite,
+  { event, isLate }: Extract<ClientEffect, { kind: "report" }>,
+  describeAnswer: () => Pick<ItemRead, "versions" | "missed">,
 ): ItemRead | SentWrite {
-  if (operation.kind === "write") return { ...operation, outcome: WRITE_OUTCOMES[event.kind] ?? operation.outcome };
+  if (operation.kind === "write")
+    return { ...operation, outcome: isLate ? "succeededLate" : (WRITE_OUTCOMES[event.kind] ?? operation.outcome) };
   if (event.kind === "unanswered" || event.kind === "skipped") return { ...operation, outcome: event.kind };
-  if (event.kind !== "answered") return operation;
-  // A conflict rule may prefer a sibling with an earlier stamp, as it does to a concurrent delete.
-  const isOverruled = (record: VersionRecord): boolean =>
-    [...replicas.values()].some(
-      ({ disk: { siblings, visibleRecords } }) =>
-        siblings.includes(record) &&
-        !visibleRecords.includes(record) &&
-        visibleRecords.some((candidate) => answer.includes(candidate)),
-    );
-  const missedRecord = requiredRecords.find((record) => isOlderThan(records, answer, record) && !isOverruled(record));
-  const missedWrite = missedRecord && {
-    version: missedRecord.version,
-    isOwn: isWrittenBy(operation.clientId, missedRecord),
-  };
-  return { ...operation, outcome: "answered", replicaId: event.by, versions: toVersions(answer), missed: missedWrite };
+  return event.kind === "answered"
+    ? { ...operation, outcome: "answered", replicaId: event.by, ...describeAnswer() }
+    : operation;
 }
 
 /** Returns the operation that the client's event began or ended, if any. `answer` is what its message contained. */
 export function trackOperations(
   trace: ItemTrace,
-  cluster: ClusterView,
+  cluster: ClusterState,
   clientId: ClientId,
-  { input, effects }: ClientRecord,
+  record: ClientRecord,
   answer: readonly VersionRecord[],
 ): OperationTrace | undefined {
+  const { input, effects } = record;
   let changed = input.kind === "ask" ? beginOperation(trace, cluster, clientId, input.request) : undefined;
   const operationTrace = input.kind === "retry" ? trace.operations.get(input.requestId) : undefined;
   if (operationTrace !== undefined) {
@@ -126,7 +134,11 @@ export function trackOperations(
     const subjectTrace = "requestId" in subject ? trace.operations.get(subject.requestId) : undefined;
     if (subjectTrace === undefined) continue;
     const { operation } = subjectTrace;
-    if (effect.kind !== "send") subjectTrace.operation = applyEvent(trace, subjectTrace, effect.event, answer);
+    if (effect.kind !== "send")
+      subjectTrace.operation = applyEvent(operation, effect, () => ({
+        versions: toVersions(answer),
+        missed: findMissedWrite(trace, cluster, subjectTrace, record, answer),
+      }));
     else if (isReplica(effect.to)) subjectTrace.operation = { ...operation, replicaId: effect.to };
     if (subjectTrace.operation.outcome !== operation.outcome) changed = subjectTrace;
   }

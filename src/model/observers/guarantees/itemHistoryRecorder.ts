@@ -33,7 +33,7 @@ export class ItemHistoryRecorder {
 
   readonly #recorder = new OperationRecorder({
     event: (event) => this.#record(event),
-    acknowledged: (name, at) => this.#acknowledge(this.#originals.get(name) ?? name, at),
+    acknowledged: (name, at, isLate) => this.#acknowledge(this.#originals.get(name) ?? name, at, isLate),
     onRetry: (original, name, step) => this.#retry(this.#originals.get(original) ?? original, name, step),
     onRestore: (items) => {
       this.#values = [items.find(({ id }) => id === this.#id)?.payload];
@@ -111,9 +111,10 @@ export class ItemHistoryRecorder {
     this.#set(original, { ...write, retry: { at: step.at, firstRequest, request } });
   }
 
-  #acknowledge(name: string, at: Micros): void {
+  #acknowledge(name: string, at: Micros, isLate: boolean): void {
     const write = this.#operations.get(name);
-    if (write?.outcome === "unknown" && !this.isFull) this.#set(name, { ...write, outcome: "ok", endedAt: at });
+    if (write?.outcome === "unknown" && !this.isFull)
+      this.#set(name, { ...write, outcome: "ok", endedAt: at, ...(isLate && { isLate }) });
   }
 
   #set(key: PendingOperation | string, operation: ItemOperation): void {

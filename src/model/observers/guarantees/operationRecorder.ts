@@ -36,7 +36,7 @@ export interface OperationListener {
   /** Called at a restore, once every open operation has ended. The restored values count as "initial" from then on. */
   onRestore(items: readonly Item[]): void;
   /** Called for every acknowledgement of the write `name`, even after its outcome was reported as unknown. */
-  acknowledged?(name: string, at: Micros): void;
+  acknowledged?(name: string, at: Micros, isLate: boolean): void;
   /** Called when the write `original` is sent again as `name`. If the names differ, an invocation of `name` follows. */
   onRetry?(original: string, name: string, step: RetryStep): void;
 }
@@ -110,7 +110,7 @@ export class OperationRecorder {
         this.#resentRequestIds.add(step.requestId);
         break;
       case "writeAcknowledged":
-        this.#acknowledge(step, step.version);
+        this.#acknowledge(step, step.version, step.isLate === true);
         break;
       case "writeFailed":
         this.#close(step, this.#resentRequestIds.has(step.requestId) ? "info" : "fail");
@@ -182,14 +182,14 @@ export class OperationRecorder {
     this.#listener.event({ client, type: "invoke", time: at, operation: pending, value: pending.value, step });
   }
 
-  #acknowledge(step: ClientStep, version: Version): void {
+  #acknowledge(step: ClientStep, version: Version, isLate: boolean): void {
     const { client, at, requestId } = step;
     // This may be the answer to an earlier attempt. The outcome of the current attempt is then unknown.
     // With a leader, the version does not identify a write: a cluster that lost its disks reuses terms and indexes.
     const writer = this.#attempts.has(requestId) ? this.#writerOf(version, requestId) : writeName(requestId);
     const isOpenAttempt = this.#slotsOf(client).openOperations.get(requestId)?.name === writer;
     this.#close(step, isOpenAttempt ? "ok" : "info");
-    this.#listener.acknowledged?.(writer, at);
+    this.#listener.acknowledged?.(writer, at, isLate);
   }
 
   /** The result of a read: the name of the write that made the item, the ids of the items found, or null. */

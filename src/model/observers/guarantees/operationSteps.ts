@@ -1,8 +1,9 @@
 /** Reduces a run's events to the steps of its clients' operations. Steps are plain data, so they can be stored. */
+
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
+import type { ClientEffect } from "../../client/stepContext.ts";
 import type { ClientRecord } from "../../cluster/world.ts";
-import type { ClientEvent } from "../../protocol/events/events.ts";
 import type { Item, ItemPayload, Version } from "../../protocol/item.ts";
 import type { Message } from "../../protocol/network/messages.ts";
 import { type DiskChange, type RequestId, requestIdOf } from "../../protocol/replication/log.ts";
@@ -48,7 +49,7 @@ export type OperationStep =
   | RetryStep
   | Invocation
   | ReadAnswer
-  | (ClientStep & { readonly kind: "writeAcknowledged"; readonly version: Version })
+  | (ClientStep & { readonly kind: "writeAcknowledged"; readonly version: Version; readonly isLate?: true })
   | (ClientStep & { readonly kind: "writeFailed" | "writeUnknown" | "unanswered" })
   /** A replica has stored the version that the request produced. */
   | (RequestStep & { readonly kind: "stored"; readonly version: Version })
@@ -115,7 +116,7 @@ export class OperationSteps {
   #observeClient(client: ClientId, { at, input, effects }: ClientRecord): void {
     for (const effect of effects) {
       if (effect.kind === "send") this.#observeRequest(client, at, input, effect.message);
-      else this.#end(client, at, effect.event, input.kind === "message" ? input.message : undefined);
+      else this.#end(client, at, effect, input.kind === "message" ? input.message : undefined);
     }
   }
 
@@ -154,11 +155,16 @@ export class OperationSteps {
     });
   }
 
-  #end(client: ClientId, at: Micros, event: ClientEvent, receivedMessage: Message | undefined): void {
+  #end(
+    client: ClientId,
+    at: Micros,
+    { event, isLate }: Extract<ClientEffect, { kind: "report" }>,
+    receivedMessage: Message | undefined,
+  ): void {
     switch (event.kind) {
       case "writeAcknowledged": {
         const { kind, requestId, operation, version } = event;
-        this.#emit({ kind, requestId, id: operation.id, client, at, version });
+        this.#emit({ kind, requestId, id: operation.id, client, at, version, ...(isLate && { isLate }) });
         break;
       }
       case "writeFailed":

@@ -2,6 +2,7 @@
  * The state of every item on each replica, for the page. A ledger gives each item of a run a position, which is a
  * number from 0 that stays the same when the page goes back in time.
  */
+
 import { deepEqual } from "../../../base/equality.ts";
 import type { Micros } from "../../../base/units.ts";
 import { remainingReplicas } from "../../cluster/membership.ts";
@@ -21,11 +22,12 @@ import {
   type ReplicaItemState,
   type ShardedItems,
 } from "../../protocol/replication/replicaContents.ts";
+import type { WriteLoss } from "../../protocol/requests/outcomes.ts";
 import { compareToCurrentTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
 import { monitorOf } from "../monitor.ts";
 import { listUnsearchableIds } from "../search/unsearchableItems.ts";
 import { deletedSince } from "../writes/loggedWrites.ts";
-import { createLossLookup, type LossLookup } from "../writes/lostWrites.ts";
+import { createLossLookup, type LossLookup } from "../writes/lossLookup.ts";
 import { listIncomingItems } from "./incomingWrites.ts";
 import type { ReplicaMirror } from "./mirrorInterface.ts";
 import { mirrorOf } from "./replicaMirror.ts";
@@ -51,7 +53,7 @@ const UNCONFIRMED = byteOf("unconfirmed");
 const UNCONFIRMED_DELETE = byteOf("unconfirmedDelete");
 const INCOMING = byteOf("onItsWay");
 const UNSEARCHABLE = byteOf("unsearchable");
-const LOST_HERE = byteOf("lost");
+const LACKING_STATES = [MISSING, OUTDATED, GHOST, INCOMING];
 
 /** The state of an item by its newest acknowledged write, as an index into {@link ACKNOWLEDGED_ITEM_STATES}. */
 function acknowledgedStateOf({ item, write }: ItemTruth, lossOf: LossLookup): number {
@@ -64,6 +66,8 @@ function acknowledgedStateOf({ item, write }: ItemTruth, lossOf: LossLookup): nu
 interface TruthColumns {
   readonly states: Uint8Array;
   readonly keys: Float64Array;
+  /** The versions that are lost or at risk. Replication will not bring them to the replicas that lack them. */
+  readonly losses: ReadonlyMap<number, WriteLoss>;
 }
 
 /**
@@ -102,7 +106,6 @@ function replicaItemStateOf(
   }
   if (-heldKey > acknowledgedKey) return isTrue ? UNCONFIRMED_DELETE : ABSENT;
   if (incomingKey > 0 && incomingKey >= acknowledgedKey) return INCOMING;
-  if (acknowledgedState === LOST) return LOST_HERE;
   return isTrue ? MISSING : ABSENT;
 }
 
@@ -197,13 +200,16 @@ export class ItemLedger {
   #truth(size: number, lossOf: LossLookup): TruthColumns {
     const states = new Uint8Array(size);
     const keys = new Float64Array(size);
+    const losses = new Map<number, WriteLoss>();
     for (const [id, latest] of this.#acknowledgedItems) {
       const position = this.#positions.get(id);
       if (position === undefined) continue;
       keys[position] = versionSortKey(latest.version);
       states[position] = acknowledgedStateOf(latest, lossOf);
+      const loss = lossOf(latest.write);
+      if (loss !== undefined) losses.set(position, loss);
     }
-    return { states, keys };
+    return { states, keys, losses };
   }
 
   /** Items of a live replica and items on their way to it, each with a position; undefined for a stopped replica. */
@@ -271,6 +277,8 @@ export class ItemLedger {
         ? UNCONFIRMED_DELETE
         : replicaItemStateOf(states[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : heldKey, incomingKey);
     }
+    for (const [position, loss] of truth.losses)
+      if (LACKING_STATES.includes(itemStates[position] ?? ABSENT)) itemStates[position] = byteOf(loss);
     for (const id of listUnsearchableIds(replica, acknowledged)) {
       const position = this.#positions.get(id);
       if (position !== undefined) itemStates[position] = UNSEARCHABLE;

@@ -141,12 +141,16 @@ export function createOutageSpan(stream: RequestStream, from: Micros, to: Micros
   return { from, to, isOngoing, isSlow, waits: [[stream.client, timeBetween(from, to)]] };
 }
 
-function isDisrupting(kind: Command["kind"], { replicas, network }: ClusterView): boolean {
-  if (isFaultKind(kind)) return !LATENCY_FAULTS.has(kind);
-  if (kind !== "setMode" && kind !== "setQuorum" && kind !== "setDegrade") return false;
-  // A larger quorum turns an earlier, harmless fault into an outage.
+/** True while a replica takes no part, or a link delivers nothing. */
+export function hasOngoingFault({ replicas, network }: ClusterView): boolean {
   const isAbsent = replicas.some(({ alive, conditions }) => !alive || conditions.paused || conditions.refusesWrites);
   return isAbsent || [...network.links.values()].some(({ isDisconnected }) => isDisconnected);
+}
+
+function isDisrupting(kind: Command["kind"], cluster: ClusterView): boolean {
+  if (isFaultKind(kind)) return !LATENCY_FAULTS.has(kind);
+  // A larger quorum turns an earlier, harmless fault into an outage.
+  return (kind === "setMode" || kind === "setQuorum" || kind === "setDegrade") && hasOngoingFault(cluster);
 }
 
 /** A short failover or fault fails no write, so only these events tell its wait from a rise in latency. */

@@ -101,12 +101,15 @@ function trackReply(openRequests: OpenRequests, { requestId, answer: { kind } }:
   if (request !== undefined) request.isRefused = true;
 }
 
-function trackOutcome(step: TrackingStep, { event, willRetry }: Extract<ClientEffect, { kind: "report" }>): void {
+function trackOutcome(
+  step: TrackingStep,
+  { event, willRetry, isLate }: Extract<ClientEffect, { kind: "report" }>,
+): void {
   const { openRequests, record, cluster } = step;
   const { requestId } = event;
   switch (event.kind) {
     case "writeAcknowledged":
-      if (openRequests.has(requestId)) end(step, "succeeded", requestId);
+      if (!isLate) end(step, "succeeded", requestId);
       else
         emit(step, "succeededLate", requestId, recallWrite(cluster, requestId, timeBetween(event.latency, record.at)));
       break;

@@ -1,4 +1,5 @@
 /** Tracks the user's searches: which replicas took part, and how good the answer was. This data is not hashed. */
+
 import { type ClientId, isReplica, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, timeBetween } from "../../../base/units.ts";
 import type { ClientEffect } from "../../client/stepContext.ts";
@@ -15,6 +16,7 @@ import type { UserSearch, UserSearchHit } from "../../protocol/requests/receipt.
 import { itemOf } from "../../replica/itemStore.ts";
 import { entryAt, lastLogVersion } from "../../replica/log.ts";
 import { findTrueNearestItems, findTrueNeighbours, type GroundTruth, isNewerThanTruth } from "../groundTruth.ts";
+import { createLossLookup } from "../writes/lossLookup.ts";
 import {
   type AnswererState,
   checkSearch,
@@ -176,6 +178,12 @@ function recordAnswer(
   const { trueNearest, k, truthsAtRequest } = search;
   const truthOf = (id: string) => (truthsAtRequest.has(id) ? truthsAtRequest.get(id) : latestAcknowledged(truth, id));
   const judgement = checkSearch(answerer, cluster.config.cluster, { trueNearest, k, truthOf }, neighbours, answer);
+  const lossOf = createLossLookup(cluster, truth);
+  const describeLoss = (id: string): Pick<UserSearchHit, "loss"> => {
+    const write = truth.latestById.get(id)?.write;
+    const loss = write !== undefined && write.acknowledgedAt <= search.startedAt ? lossOf(write) : undefined;
+    return loss === undefined ? {} : { loss };
+  };
   const toHit = (neighbour: Neighbour, fault: UserSearchHit["fault"]) => ({
     id: neighbour.id,
     name: nameIn(truth, cluster, neighbour.id),
@@ -183,7 +191,7 @@ function recordAnswer(
     item: findVersion(search.items, neighbour),
     latestPayload: fault === "outdated" ? truth.latestById.get(neighbour.id)?.item?.payload : undefined,
     fault,
-    ...(isFault(fault) && isLost(truth, search, neighbour.id) ? { isLost: true as const } : {}),
+    ...(isFault(fault) && describeLoss(neighbour.id)),
     ...(judgement.unsearchable.includes(neighbour) ? { isUnsearchable: true as const } : {}),
   });
   search.recall = judgement.recall;
@@ -197,12 +205,6 @@ function recordAnswer(
 /** True for a fault that a replica with every acknowledged write would not show. */
 function isFault(fault: UserSearchHit["fault"]): boolean {
   return fault === "missing" || fault === "outdated" || fault === "ghost";
-}
-
-/** True if the newest acknowledged write of the item `id` is lost, and was acknowledged before the search was asked. */
-function isLost({ latestById }: GroundTruth, { startedAt }: UserSearchState, id: string): boolean {
-  const write = latestById.get(id)?.write;
-  return write?.isLost === true && write.acknowledgedAt <= startedAt;
 }
 
 /** Keeps an item's newest acknowledged version for open searches. Call this before a newer one is acknowledged. */

@@ -6,7 +6,6 @@
 import { slotOf } from "../../../base/ids.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ReplicaRecord } from "../../cluster/world.ts";
-import type { UserWriteOutcome } from "../../protocol/requests/receipt.ts";
 import { versionOf } from "../../replica/log.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import { itemsWritten, writesAbsentFrom } from "../leaderless/leaderlessTruth.ts";
@@ -14,7 +13,6 @@ import { createSurvivalTest, hasEntry } from "../replication/logSurvival.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { countSettledUnless, dropSettledUnless, removeSettledWrite, type VersionTest } from "./settledWrites.ts";
 import { holdersOf, isHeldBy, isOnlyInFlight, unsettledAt, unsettledWrites } from "./writeDurability.ts";
-import type { ReceiptRecord } from "./writeReceipts.ts";
 import { addTallies, NO_WRITES, tallyGroups, tallyWrites, type WriteTally } from "./writeTally.ts";
 
 /** The parts of a run's {@link RunMonitor} that losses are computed from. */
@@ -120,19 +118,6 @@ function listPendingLosses(
   return [...new Set(pending.flat())];
 }
 
-/** Returns what the screen calls a write that the cluster will not keep, and undefined for any other write. */
-export type LossLookup = (write: AcknowledgedWrite | undefined) => "atRisk" | "lost" | undefined;
-
-export function createLossLookup(cluster: ClusterView, truth: GroundTruth): LossLookup {
-  const byReplica = doomedByReplica(cluster, { truth });
-  const [doomedWrites, pending] = [new Set(byReplica.flat()), new Set(listPendingLosses(cluster, byReplica))];
-  return (write) => {
-    if (write === undefined) return undefined;
-    if (pending.has(write)) return "atRisk";
-    return write.isLost || doomedWrites.has(write) ? "lost" : undefined;
-  };
-}
-
 export function computeLosses(
   cluster: ClusterView,
   tracking: LossTracking,
@@ -145,28 +130,6 @@ export function computeLosses(
     pending: listPendingLosses(cluster, byReplica),
     ...addTallies(tracking.lostTally, tally),
   };
-}
-
-/** The outcome of the newest user-issued write of each item, by the id of the item. */
-export function userWriteOutcomes(
-  cluster: ClusterView,
-  tracking: LossTracking & { readonly receipts: readonly ReceiptRecord[] },
-): ReadonlyMap<string, UserWriteOutcome> {
-  const { doomed, pending } = computeLosses(cluster, tracking);
-  const lostRequestIds = new Set([...doomed].map(({ requestId }) => requestId));
-  const atRisk = new Set(pending.map(({ requestId }) => requestId));
-  return new Map(
-    tracking.receipts.map(({ write: { operation, requestId, outcome }, isLost, isDiscarded }) => [
-      operation.id,
-      atRisk.has(requestId)
-        ? "atRisk"
-        : isLost || lostRequestIds.has(requestId)
-          ? "lost"
-          : isDiscarded
-            ? "discarded"
-            : outcome,
-    ]),
-  );
 }
 
 /** Slots (numbers from 0) of the replicas that have or had any of `writes`. */

@@ -1,12 +1,14 @@
 /** Assigns each write to a replication mode, by the rules of {@link ModeCounts}. */
+
 import { assertDefined } from "../../../base/assert.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ReplicationMode } from "../../protocol/config/config.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
-import { type FailureStep, NO_FAILURES, type RequestEvent } from "../../protocol/requests/requests.ts";
-import type { ModeCounts } from "../../protocol/writes/modeCounts.ts";
+import { countFailures, type FailureStep, NO_FAILURES, type RequestEvent } from "../../protocol/requests/requests.ts";
+import { MAX_MODE_FAULTS, type ModeCounts, type ModeFault } from "../../protocol/writes/modeCounts.ts";
 import { type DiscardedWrites, tallyEntries } from "../backups/discardedWrites.ts";
+import { hasOngoingFault } from "../requests/requestAccount.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { Losses } from "./lostWrites.ts";
 import { tallyWrites, type WriteTally } from "./writeTally.ts";
@@ -14,6 +16,9 @@ import { tallyWrites, type WriteTally } from "./writeTally.ts";
 interface ModeOutcomes {
   acknowledged: number;
   readonly failures: Record<FailureStep, number>;
+  faults: readonly ModeFault[];
+  /** True from a return to this mode until its next fault. */
+  isResumed: boolean;
 }
 
 export interface ModeAccount {
@@ -32,7 +37,13 @@ export function createModeAccount(mode: ReplicationMode): ModeAccount {
 }
 
 function beginPeriod({ periods, outcomes }: ModeAccount, from: Micros, mode: ReplicationMode): void {
-  const modeOutcomes = outcomes.get(mode) ?? { acknowledged: 0, failures: { ...NO_FAILURES } };
+  const modeOutcomes = outcomes.get(mode) ?? {
+    acknowledged: 0,
+    failures: { ...NO_FAILURES },
+    faults: [],
+    isResumed: false,
+  };
+  modeOutcomes.isResumed = outcomes.has(mode);
   periods.push({ from, mode });
   outcomes.delete(mode);
   outcomes.set(mode, modeOutcomes);
@@ -49,9 +60,22 @@ function getOutcomes({ outcomes }: ModeAccount, mode: ReplicationMode): ModeOutc
   return assertDefined(outcomes.get(mode), "a mode that the run has used");
 }
 
-/** Call this when the settings may have changed. */
-export function recordMode(account: ModeAccount, { config: { cluster }, now }: ClusterView): void {
-  if (findModeAt(account, now) !== cluster.mode) beginPeriod(account, now, cluster.mode);
+/** Call this after every command. `fault` describes the command, if it is one. */
+export function recordModeCommand(
+  { modes, lostTally }: Pick<ModeTracking, "modes" | "lostTally">,
+  cluster: ClusterView,
+  fault: ModeFault | undefined,
+): void {
+  const { mode } = cluster.config.cluster;
+  const isSwitch = findModeAt(modes, cluster.now) !== mode;
+  if (isSwitch) beginPeriod(modes, cluster.now, mode);
+  const metFault = isSwitch && hasOngoingFault(cluster) ? { kind: "ongoing" } : fault;
+  if (metFault === undefined) return;
+  const outcomes = getOutcomes(modes, mode);
+  // The faults of an earlier period that cost nothing are not behind any count.
+  const isUnharmed = outcomes.isResumed && countFailures(outcomes.failures) + lostTally[mode] === 0;
+  outcomes.faults = [...(isUnharmed ? [] : outcomes.faults), metFault].slice(0, MAX_MODE_FAULTS);
+  outcomes.isResumed = false;
 }
 
 /** Lost acknowledgements never arrive, so the oldest are forgotten. One that still arrives counts for the mode at that time. */
@@ -96,13 +120,14 @@ export function buildModeCounts(
   const doomedTally = tallyWrites([...losses.doomed]);
   const pending = tallyWrites(losses.pending);
   const strandedTally = tallyWrites(strandedWrites);
-  return [...modes.outcomes].map(([mode, { acknowledged, failures }]) => ({
+  return [...modes.outcomes].map(([mode, { acknowledged, failures, faults }]) => ({
     mode,
     acknowledged,
     failures: { ...failures },
+    faults,
     counters: { acknowledgedWritesLost: lostTally[mode], writesRecovered: recoveredTally[mode] },
     doomedWrites: doomedTally[mode],
     pendingLosses: pending[mode],
-    stranded: strandedTally[mode],
+    stranded: { count: strandedTally[mode] },
   }));
 }

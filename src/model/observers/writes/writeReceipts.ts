@@ -1,4 +1,5 @@
 /** Receipts of the user's writes: the replicas that hold the entry, those that have rolled it back, and the latency. */
+
 import type { ReplicaId } from "../../../base/ids.ts";
 import { isInRanges } from "../../../base/rangeSet.ts";
 import type { Micros } from "../../../base/units.ts";
@@ -15,13 +16,17 @@ import { compareVersions, type Version } from "../../protocol/item.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
 import type { Disk, DiskChange, Entry, LeaderlessDisk, RequestId } from "../../protocol/replication/log.ts";
 import type { Receipt } from "../../protocol/requests/receipt.ts";
+import type { RequestEvent } from "../../protocol/requests/requests.ts";
 import { termAt } from "../../replica/log.ts";
 import type { DiscardedWrites } from "../backups/discardedWrites.ts";
+import type { LossLookup } from "./lossLookup.ts";
 
 /** The part of a receipt that the run itself does not keep. A receipt tells the user what became of a write. */
 export interface ReceiptRecord {
   readonly write: UserWrite;
   isLost: boolean;
+  /** The two outcomes that the run itself does not tell apart from an acknowledgement and a refusal. */
+  step?: "succeededLate" | "skipped";
   /** True if the write was acknowledged, but is not part of the restored data. */
   isDiscarded?: boolean;
   /** The id of the log entry that was acknowledged (see `entryIds.ts`). */
@@ -49,6 +54,12 @@ export function recordClientFact(receipts: readonly ReceiptRecord[], fact: Clien
   if (fact.kind === "writeFailed") receipt.lacksMetadata = fact.lacksMetadata;
   if (fact.kind === "redirected") receipt.redirects += 1;
   if (fact.kind === "writeAcknowledged") Object.assign(receipt, { version: fact.version, latency: fact.latency });
+}
+
+export function recordRequestStep(receipts: readonly ReceiptRecord[], { step, requestId }: RequestEvent): void {
+  if ((step !== "succeededLate" && step !== "skipped") || requestId === undefined) return;
+  const receipt = receiptOf(receipts, requestId);
+  if (receipt !== undefined) receipt.step = step;
 }
 
 export function recordEntryId(
@@ -126,11 +137,24 @@ export function hasWrite(lineage: LogAncestry, disk: Disk, id: string, version: 
     : hasStored(disk.leaderlessDisk, id, version);
 }
 
+function judgeReceipt({ write, isLost, isDiscarded, step }: ReceiptRecord, lossOf: LossLookup): Receipt["outcome"] {
+  return lossOf({ requestId: write.requestId, isLost }) ?? (isDiscarded ? "discarded" : (step ?? write.outcome));
+}
+
+/** The outcome of the newest user-issued write of each item, by the id of the item. */
+export function listUserWriteOutcomes(
+  receipts: readonly ReceiptRecord[],
+  lossOf: LossLookup,
+): ReadonlyMap<string, Receipt["outcome"]> {
+  return new Map(receipts.map((receipt) => [receipt.write.operation.id, judgeReceipt(receipt, lossOf)]));
+}
+
 /** The receipt of a write as a frame shows it, with the replicas that have the write now. */
 export function receiptFrame(
   state: Pick<World, "replicas" | "backups">,
   lineage: LogAncestry,
   receipt: ReceiptRecord,
+  lossOf: LossLookup,
 ): Receipt {
   const { write, isLost, redirects, version, latency, rolledBack } = receipt;
   const { requestId, clientId, operation, startedAt, outcome } = write;
@@ -143,7 +167,7 @@ export function receiptFrame(
   };
   return {
     ...{ requestId, clientId, operation, startedAt, redirects, version, latency },
-    outcome: isLost ? "lost" : receipt.isDiscarded ? "discarded" : outcome,
+    outcome: judgeReceipt(receipt, lossOf),
     storedOn: state.replicas.filter(isStoredOn).map(({ id }) => id),
     rolledBack: [...rolledBack].sort((a, b) => a - b),
     ...(outcome === "failed" && receipt.lacksMetadata && { lacksMetadata: true }),

@@ -1,4 +1,5 @@
 /** Records how each write of a cluster or shard ended, in order to name the writes that the monitor only counts. */
+
 import { assertDefined } from "../../../base/assert.ts";
 import { type ClientId, slotOf } from "../../../base/ids.ts";
 import { isInRanges } from "../../../base/rangeSet.ts";
@@ -16,6 +17,7 @@ import { addObserver } from "../combineObservers.ts";
 import { monitorOf } from "../monitor.ts";
 import { hasEntry } from "../replication/logSurvival.ts";
 import { ObstacleRecorder } from "../requests/obstacleRecorder.ts";
+import { createLossLookup } from "./lossLookup.ts";
 import { LossRecorder } from "./lossRecorder.ts";
 import { computeLosses } from "./lostWrites.ts";
 import { listStrandedWrites } from "./strandedWrites.ts";
@@ -91,12 +93,14 @@ export class WriteRecorder {
     for (const { requestId } of losses.doomed) outcomes.set(requestId, "doomed");
     for (const { requestId } of listStrandedWrites(this.#state, monitor.truth, losses))
       outcomes.set(requestId, "stranded");
+    const lossOf = createLossLookup(this.#state, monitor.truth);
     return [...this.#acknowledged].flatMap(([requestId, { write, isLate, entryId, loss }]) => {
       const isRecovered = entryId !== undefined && isInRanges(monitor.discarded.recovered, entryId);
       const outcome = loss === undefined || isRecovered ? outcomes.get(requestId) : "lost";
       if (outcome === undefined) return [];
       const cause = loss?.isOverwritten ? "overwritten" : this.#losses.explainWrite(requestId);
-      return { ...write, outcome, lost: outcome === "lost" ? loss?.moment : undefined, isLate, cause };
+      const lost = outcome === "lost" ? loss?.moment : undefined;
+      return { ...write, loss: lossOf({ requestId, isLost: true }) ?? "lost", outcome, lost, isLate, cause };
     });
   }
 
@@ -143,12 +147,12 @@ export class WriteRecorder {
     } else this.#traceUnreportedLosses();
     if (event.source !== "client") return;
     if (fact.kind === "writeAcknowledged") {
-      const { discarded, openRequests } = monitorOf(this.#state);
+      const { discarded } = monitorOf(this.#state);
       setBounded(this.#acknowledged, fact.requestId, {
         write: this.#describe(event.clientId, fact.operation, moment),
         version: fact.version,
         sentAt: timeBetween(fact.latency, at),
-        isLate: !openRequests.has(fact.requestId),
+        isLate: event.isLate === true,
         entryId: findAcknowledgedId(discarded.ids, fact, this.#state),
       });
     } else if (fact.kind === "writeFailed" || fact.kind === "writeUnknown")

@@ -292,6 +292,7 @@ export function isNextFact(previous: number, next: number): boolean {
  */
 export type ClusterEvent = { readonly at: Micros; readonly sequence: number } & (
   | { readonly source: "replica"; readonly replicaId: ReplicaId; readonly fact: ReplicaEvent }
-  | { readonly source: "client"; readonly clientId: ClientId; readonly fact: ClientEvent }
+  /** `isLate` marks an acknowledgement that arrived after its client had given up. */
+  | { readonly source: "client"; readonly clientId: ClientId; readonly fact: ClientEvent; readonly isLate?: true }
   | { readonly source: "world"; readonly fact: WorldEvent }
 );

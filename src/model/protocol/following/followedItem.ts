@@ -1,9 +1,11 @@
 /** One item that the user follows through the cluster: its copies, its messages and the clients' operations on it. */
+
 import type { Address, ClientId, ReplicaId } from "../../../base/ids.ts";
 import type { ClusterEvent } from "../events/events.ts";
 import type { Item, ItemPayload } from "../item.ts";
 import type { ClientAnswer } from "../network/messages.ts";
 import type { RequestId } from "../replication/log.ts";
+import type { WriteOutcome } from "../requests/outcomes.ts";
 
 /** The item's initial content, or the result of one write. */
 export interface ItemVersion {
@@ -31,7 +33,7 @@ export interface HeldCopy {
 
 export interface ReplicaCopy extends HeldCopy {
   readonly replicaId: ReplicaId;
-  /** True if a newer write has been acknowledged and can survive. A version in a conflict is not stale. */
+  /** True if a newer write has been acknowledged, and is not lost. A version in a conflict is not stale. */
   readonly isStale: boolean;
   /** The replica that coordinated the newest applied write; only in a leaderless cluster. */
   readonly writer?: ReplicaId | undefined;
@@ -99,14 +101,14 @@ export interface SentWrite extends ClientOperation {
   readonly kind: "write";
   readonly version: ItemVersion;
   /** What the client knows. */
-  readonly outcome: "pending" | "acknowledged" | "unknown" | "failed" | "skipped";
+  readonly outcome: WriteOutcome;
 }
 
 /** What has become of a write. The first three are not final. */
 export type WriteFate =
   | "waiting"
   | "spreading" // Acknowledged, but not applied on all replicas.
-  | "atRisk" // Acknowledged, but due to be rolled back.
+  | "atRisk" // Acknowledged, but a new leader lacks it or would lack it.
   | "everywhere"
   | "replaced"
   | "refused"
@@ -120,6 +122,7 @@ export interface ItemWrite extends SentWrite {
   readonly fate: WriteFate;
   /** The replicas whose label shows the write. An absent item counts as an acknowledged delete. */
   readonly holders: readonly ReplicaId[];
+  /** Also set for a lost write of a leaderless cluster, if a write with a later timestamp took its place. */
   readonly replacedBy: ItemVersion | undefined;
   /** True if the author of `replacedBy` had not seen this write. Leaderless clusters only. */
   readonly wasConcurrent: boolean;

@@ -22,6 +22,8 @@ export interface ItemOperation {
   readonly value: number | undefined;
   /** A write that is "pending" or "unknown" may take effect at any time after its start, or never. */
   readonly outcome: "pending" | "ok" | "failed" | "unknown";
+  /** True for a write that was acknowledged after its client had given up. */
+  readonly isLate?: true;
   readonly startedAt: Micros;
   /** Undefined while the outcome is "pending" or "unknown". */
   readonly endedAt: Micros | undefined;

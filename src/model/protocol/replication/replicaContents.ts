@@ -13,7 +13,8 @@ export const REPLICA_ITEM_STATES = [
   "unconfirmed", // On this replica in a version that is newer than every acknowledged version.
   "unconfirmedDelete", // Removed from this replica by a delete that is not acknowledged yet, which is no fault.
   "onItsWay", // Missing or outdated, but in this replica's log, or in a message or snapshot for it.
-  "lost", // Not on this replica, and the acknowledged write that put the item into the store is lost.
+  "lost", // This replica lacks the item's newest acknowledged write, which is lost.
+  "atRisk", // This replica lacks the item's newest acknowledged write, which is at risk.
   "unsearchable", // This replica has applied the newest acknowledged write, which awaits the next refresh.
 ] as const;
 export type ReplicaItemState = (typeof REPLICA_ITEM_STATES)[number];

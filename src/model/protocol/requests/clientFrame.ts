@@ -12,7 +12,7 @@ export interface OperationFrame {
   readonly target: ReplicaId;
   readonly id: string;
   readonly startedAt: Micros;
-  readonly outcome: "open" | "acknowledged" | "answered" | "empty" | "unknown" | "failed";
+  readonly outcome: "open" | "acknowledged" | "succeededLate" | "answered" | "empty" | "unknown" | "failed";
   readonly endedAt: Micros | undefined;
 }
 

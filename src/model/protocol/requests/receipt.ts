@@ -1,16 +1,18 @@
 /** Receipts: the outcomes of the writes and searches that the user asked for. */
+
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ClusterKind, ReadPolicy } from "../config/config.ts";
 import type { Item, ItemPayload, Version, WriteOperation } from "../item.ts";
 import type { RequestId } from "../replication/log.ts";
+import type { WriteLoss, WriteOutcome } from "./outcomes.ts";
 
 export interface Receipt {
   readonly requestId: RequestId;
   readonly clientId: ClientId;
   readonly operation: WriteOperation;
   readonly startedAt: Micros;
-  readonly outcome: "pending" | "acknowledged" | "unknown" | "failed" | "lost" | "discarded";
+  readonly outcome: WriteOutcome | WriteLoss | "discarded";
   /** Number of replicas that refused the write and named another replica. */
   readonly redirects: number;
   /** The version that the write gave the item, once a replica has the write on disk. */
@@ -50,8 +52,8 @@ export interface UserSearchHit {
   /** The newest acknowledged content of an outdated item, when the answer arrived. */
   readonly latestPayload?: ItemPayload | undefined;
   readonly fault: "missing" | "skipped" | "outdated" | "ghost" | "unconfirmed" | undefined;
-  /** True if the answer should have included a write that was already lost. */
-  readonly isLost?: true;
+  /** Set if the answer should have included a write that was lost or at risk when the answer arrived. */
+  readonly loss?: WriteLoss;
   /** True if the replica had applied the write that corrects the fault, but had not refreshed since. */
   readonly isUnsearchable?: true;
 }
@@ -89,6 +91,3 @@ export interface UserSearch {
   /** Items that the answer should have included: the replica lacked them, or its approximate index missed them. */
   readonly missing: readonly UserSearchHit[];
 }
-
-/** `atRisk`: acknowledged, and still in some log, but due to be rolled back. */
-export type UserWriteOutcome = Receipt["outcome"] | "atRisk";

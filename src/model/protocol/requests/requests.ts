@@ -13,7 +13,7 @@ export type RequestStep =
   | "succeeded"
   | "skipped"
   | "failed"
-  | "unknown" // A write failed for its client, but may still take effect. Only the next two steps can follow.
+  | "unknown" // A write has timed out, but may still take effect. Only the next two steps can follow.
   | "succeededLate"
   | "reopened"; // The user sends the write again.
 
@@ -29,10 +29,10 @@ export interface RequestEvent {
   readonly requestId?: RequestId;
 }
 
-/** The ways in which a request fails for its client. A write that has `failed` was refused, and took no effect. */
+/** The ways in which a request is unsuccessful for its client, in the order in which views list them. */
 export const FAILURE_STEPS = [
-  "failed",
   "unknown",
+  "failed",
   "succeededLate",
   "skipped",
 ] as const satisfies readonly RequestStep[];

@@ -3,23 +3,37 @@ import type { Micros } from "../../../base/units.ts";
 import type { ReplicationMode } from "../config/config.ts";
 import type { FailureCounts } from "../requests/requests.ts";
 
+/** A mode remembers this many faults. Modes that have met as many are not compared. */
+export const MAX_MODE_FAULTS = 30;
+
+/** A fault that a mode has met. The kind "ongoing" stands for the faults that were in effect at the switch to it. */
+export interface ModeFault {
+  readonly kind: string;
+  /** 1 if the fault hit the leader, and 0 if not. For a partition, the number of replicas on the leader's side. */
+  readonly atLeader?: number | undefined;
+}
+
 /**
  * An acknowledged write belongs to the mode in which a replica acknowledged it, even if it is rolled back in another.
- * A failed write belongs to the mode in which it was first sent. The loss counts divide the frame's counts of the same name.
+ * An unsuccessful write belongs to the mode in which it was first sent. The loss counts divide the frame's counts of the same name.
  */
 export interface ModeCounts {
   readonly mode: ReplicationMode;
   /** Includes the writes that were acknowledged only after their timeout. */
   readonly acknowledged: number;
   readonly failures: FailureCounts;
+  /** The faults behind these counts, oldest first. */
+  readonly faults: readonly ModeFault[];
   readonly counters: { readonly acknowledgedWritesLost: number; readonly writesRecovered?: number };
   readonly doomedWrites: number;
   readonly pendingLosses: number;
-  readonly stranded: number;
+  readonly stranded: { readonly count: number };
 }
 
 /** A mode's counts as the screen shows them. */
 export interface ModeResult extends Pick<ModeCounts, "mode" | "acknowledged" | "failures"> {
+  /** Absent in a result from the link of an earlier release. */
+  readonly faults?: readonly ModeFault[] | undefined;
   readonly lost: number;
   readonly atRisk: number;
   /** Whether the result counts the replay of the faults from before the switch to this mode, if there was one. */

@@ -1,9 +1,11 @@
-/** The writes behind the counters of lost, at-risk and failed writes, each with its moments and its cause. */
+/** The writes behind the counters of lost, at-risk and unsuccessful writes, each with its moments and its cause. */
+
 import type { ClientId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { RunConfig } from "../config/config.ts";
 import type { ItemPayload } from "../item.ts";
 import type { LossKind, PhaseKind } from "../requests/causes.ts";
+import type { WriteLoss } from "../requests/outcomes.ts";
 import type { FailureStep } from "../requests/requests.ts";
 
 /** Each of the two lists has at most this many writes: the newest ones. */
@@ -44,6 +46,7 @@ export interface FailedWrite extends ListedWrite {
 }
 
 export interface LostWrite extends ListedWrite {
+  readonly loss: WriteLoss;
   /** A doomed write is still on a disk, but will be rolled back. A stranded write would be lost in a failover. */
   readonly outcome: "lost" | "doomed" | "stranded";
   /** Undefined until the write is lost for good, and for an older write whose loss no event reports. */

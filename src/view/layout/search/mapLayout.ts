@@ -128,6 +128,7 @@ export const STATES_BY_SEVERITY: readonly ReplicaItemState[] = [
   "outdated",
   "missing",
   "ghost",
+  "atRisk",
   "lost",
 ];
 

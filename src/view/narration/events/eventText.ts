@@ -188,14 +188,18 @@ function describeAnswer(actorName: string, fact: Extract<ClientEvent, { readonly
   return `${replicaName} answered ${actorName}'s search with ${fact.found === 0 ? "nothing" : plural(fact.found, "item")} in ${latencyText}`;
 }
 
-function describeClientEvent(actorName: string, fact: ClientEvent, context: NarrationContext): string {
+function describeClientEvent(
+  actorName: string,
+  { fact, isLate }: Extract<ClusterEvent, { source: "client" }>,
+  context: NarrationContext,
+): string {
   switch (fact.kind) {
     case "writeAcknowledged":
-      return `${actorName}'s ${describeOperation(fact.operation, context)} is acknowledged after ${formatDuration(fact.latency)}: ${describeWriteVersion(fact.version)}`;
+      return `${actorName}'s ${describeOperation(fact.operation, context)} is acknowledged ${isLate ? "late, " : ""}after ${formatDuration(fact.latency)}: ${describeWriteVersion(fact.version)}`;
     case "writeUnknown":
       return `${actorName} was not told whether its ${describeOperation(fact.operation, context)} took effect: outcome unknown`;
     case "writeFailed":
-      return `${actorName}'s ${describeOperation(fact.operation, context)} ${fact.lacksMetadata ? "was refused without the metadata's leader" : "failed"}: nothing was written`;
+      return `${actorName}'s ${describeOperation(fact.operation, context)} was refused${fact.lacksMetadata ? " without the metadata's leader" : ""}: nothing was written`;
     case "redirected":
       return fact.to === undefined
         ? `${displayName(fact.by)} could not tell ${actorName} who the leader is`
@@ -288,13 +292,13 @@ export function describeEvent(event: ClusterEvent, context: NarrationContext): s
   if (isAtRisk(event, context))
     return event.fact.kind === "writeLost"
       ? `The acknowledged write of ${formatItem(event.fact.id, context)} is at risk: the old leader will roll it back`
-      : "Allowed by the settings: an acknowledged write will be rolled back";
+      : "Allowed by the settings: an acknowledged write is at risk";
   return withNamesAsOf(event.at, () => {
     switch (event.source) {
       case "replica":
         return describeReplicaEvent(displayName(event.replicaId), event.fact, context);
       case "client":
-        return describeClientEvent(displayName(event.clientId), event.fact, context);
+        return describeClientEvent(displayName(event.clientId), event, context);
       case "world":
         return describeWorldEvent(event, event.fact, context);
     }

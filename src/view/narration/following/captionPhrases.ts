@@ -1,4 +1,5 @@
 /** What the captions of a followed item know, and the phrases that they share. */
+
 import type { Address } from "../../../base/ids.ts";
 import type {
   FollowedItem,
@@ -8,6 +9,7 @@ import type {
   ItemWrite,
 } from "../../../model/protocol/following/followedItem.ts";
 import { tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
+import { OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
@@ -94,19 +96,24 @@ export function describeReadSource({ isCoordinated }: ItemRead, replica: string)
   return `${isCoordinated ? "through" : "from"} ${replica}`;
 }
 
+/** The note beside a stale read. */
+export function describeStaleness({ isOwn }: NonNullable<ItemRead["missed"]>): string {
+  return isOwn ? `${OUTCOME_WORDS.stale}: missed its own write` : OUTCOME_WORDS.stale;
+}
+
 /** For a read that has ended. */
 export function narrateRead(operation: ItemRead): Story {
   const { clientId, replicaId, outcome, versions, missed, repaired = [] } = operation;
   const client = displayName(clientId);
   if (outcome === "skipped") return narrateSkippedOperation(client, "read");
   if (outcome !== "answered" || replicaId === undefined)
-    return createCaption(`${client} got no answer to its read.`, "It has stopped waiting.");
+    return createCaption(`${client}'s read has failed.`, "It got no answer, and has stopped waiting.");
   const readText = `${client} read ${formatAnswer(versions)} ${describeReadSource(operation, displayName(replicaId))}`;
   const repair = repaired.length > 0 && `Read repair has updated ${nameReplicas(repaired)}.`;
   if (missed !== undefined)
     return createCaption(
       `${readText}, ${missed.isOwn ? "missing its own write" : "which is stale"}.`,
-      `${nameVersion(missed.version)} was acknowledged before this read began, but the answer lacked it.`,
+      `${nameVersion(missed.version)} was acknowledged before this read began, so the answer is stale.`,
       repair,
     );
   if (repair) return createCaption(repair, `${readText}.`, "The read found an older version, and replaced it.");

@@ -80,14 +80,24 @@ export function narrateClientStep(context: CaptionContext, step: ClientStep): St
         "For the client, it is done.",
         holdersText,
       );
+    case "succeededLate":
+      return createCaption(
+        `The acknowledgement of ${value} reaches ${client} late.`,
+        "The client had stopped waiting, so it could not rely on the write.",
+        holdersText,
+      );
     case "unknown":
       return createCaption(
         `${client} stops waiting for ${value}.`,
-        "The client cannot know whether it took effect.",
+        "The outcome is unknown: the write may still take effect.",
         holdersText,
       );
     case "failed":
-      return createCaption(`${client} gives up on ${value}.`, describeRefusal(received), "No replica took the write.");
+      return createCaption(
+        `${client} gives up on ${value}.`,
+        "The write was refused, so nothing was written.",
+        describeRefusal(received),
+      );
     case "skipped":
       return narrateSkippedOperation(client, "write");
   }

@@ -1,8 +1,9 @@
 /** Describes a write or read of the followed item, and how it ended. */
 
 import type { FollowedOperation, ItemRead, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
+import { isAcknowledged, OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import { displayName } from "../../names/shownNames.ts";
-import { describeReadSource } from "./captionPhrases.ts";
+import { describeReadSource, describeStaleness } from "./captionPhrases.ts";
 import { formatAnswer, formatVersion, nameVersion } from "./versionText.ts";
 
 export interface OperationEnding {
@@ -17,59 +18,64 @@ export function describeOperation(operation: FollowedOperation): string {
   const client = displayName(operation.clientId);
   if (operation.kind === "read")
     return operation.outcome === "answered" ? `${client} read ${formatAnswer(operation.versions)}` : `${client} reads`;
-  const isDone = operation.outcome === "acknowledged";
+  const isDone = isAcknowledged(operation.outcome);
   if (operation.version.payload === undefined) return `${client} ${isDone ? "deleted" : "deletes"} it`;
   return `${client} ${isDone ? "wrote" : "writes"} ${formatVersion(operation.version)}`;
 }
 
 function describeReadEnding(read: ItemRead): OperationEnding {
   const { outcome, replicaId, missed } = read;
-  if (outcome === "unanswered") return { text: "no answer", tone: "warning" };
+  if (outcome === "unanswered") return { text: `${OUTCOME_WORDS.unanswered}, no answer`, tone: "warning" };
   const replica = replicaId === undefined ? "a replica" : displayName(replicaId);
   if (outcome === "pending") return { text: `waiting for ${replica}`, tone: "muted" };
   const source = describeReadSource(read, replica);
   if (missed === undefined) return { text: source, tone: "muted" };
-  return { text: `${source}, ${missed.isOwn ? "missed its own write" : "stale"}`, tone: "warning" };
+  return { text: `${source}, ${describeStaleness(missed)}`, tone: "warning" };
 }
 
-function describeWriteEnding(write: ItemWrite, replicaCount: number): OperationEnding {
-  const { fate, outcome, holders, replacedBy, wasConcurrent } = write;
+/** What has become of a write in the cluster, which its client may not know. */
+function describeFate({ fate, holders, replacedBy }: ItemWrite, replicaCount: number): string {
   const count = `on ${holders.length} of ${replicaCount}`;
   switch (fate) {
     case "waiting":
-      return { text: `waiting, ${count}`, tone: "muted" };
-    case "spreading": {
-      const isNamed = holders.length > 0 && holders.length <= MAX_NAMED_HOLDERS;
-      return { text: isNamed ? `✓ on ${holders.map(displayName).join(", ")}` : `✓ ${count}`, tone: "muted" };
-    }
-    case "everywhere":
-      return {
-        text: outcome === "acknowledged" ? "✓ on all replicas" : "on all replicas, unacknowledged",
-        tone: "muted",
-      };
-    case "replaced":
-      return {
-        text: replacedBy ? `replaced by ${nameVersion(replacedBy)}` : "replaced",
-        tone: wasConcurrent ? "warning" : "muted",
-      };
-    case "atRisk":
-      return { text: `at risk, ${count}`, tone: "warning" };
     case "unknown":
-      return { text: `unknown, ${count}`, tone: "warning" };
+      return count;
+    case "spreading":
+      return holders.length > 0 && holders.length <= MAX_NAMED_HOLDERS
+        ? `on ${holders.map(displayName).join(", ")}`
+        : count;
+    case "everywhere":
+      return "on all replicas";
+    case "replaced":
+      return replacedBy ? `replaced by ${nameVersion(replacedBy)}` : "replaced";
+    case "atRisk":
+      return `${OUTCOME_WORDS.atRisk}, ${count}`;
     case "refused":
-      return { text: "refused", tone: "warning" };
+      return "nothing written";
     case "rolledBack":
-      return { text: "rolled back", tone: "warning" };
+      return "rolled back";
     case "discarded":
-      return { text: "discarded by a restore", tone: "warning" };
+      return `${OUTCOME_WORDS.discarded} by a restore`;
     case "resurrected":
-      return { text: "undone by an older version", tone: "lost" };
+      return "undone by an older version";
     case "lost":
-      return { text: "acknowledged, then lost", tone: "lost" };
+      return `then ${OUTCOME_WORDS.lost}`;
   }
 }
 
+/** The client's outcome, by the word that the counters use, and then the write's fate. */
+function describeWriteEnding(write: ItemWrite, replicaCount: number): OperationEnding {
+  const { fate, outcome, wasConcurrent } = write;
+  const fateText = describeFate(write, replicaCount);
+  const text = `${OUTCOME_WORDS[outcome]}, ${fateText}`;
+  if (fate === "lost") return { text, tone: "lost" };
+  if (outcome !== "acknowledged") return { text, tone: outcome === "pending" ? "muted" : "warning" };
+  if (fate === "spreading" || fate === "everywhere") return { text: `✓ ${fateText}`, tone: "muted" };
+  if (fate === "resurrected") return { text: fateText, tone: "lost" };
+  return { text: fateText, tone: fate === "replaced" && !wasConcurrent ? "muted" : "warning" };
+}
+
 export function describeEnding(operation: FollowedOperation, replicaCount: number): OperationEnding {
-  if (operation.outcome === "skipped") return { text: "not sent, the client is busy", tone: "warning" };
+  if (operation.outcome === "skipped") return { text: `${OUTCOME_WORDS.skipped}, the client is busy`, tone: "warning" };
   return operation.kind === "read" ? describeReadEnding(operation) : describeWriteEnding(operation, replicaCount);
 }

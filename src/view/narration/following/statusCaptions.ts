@@ -146,7 +146,7 @@ function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
       return narrateWaiting(context, write);
     case "spreading":
       return createCaption(
-        `${value} is acknowledged, and on ${holders.length} of ${item.copies.length} replicas.`,
+        `${value} is acknowledged${outcome === "succeededLate" ? " late" : ""}, and on ${holders.length} of ${item.copies.length} replicas.`,
         ...describeDelay(context, write),
       );
     case "unknown":
@@ -159,13 +159,17 @@ function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
       return createCaption(
         `${value} was acknowledged, but is at risk.`,
         holders.length > 0 && describeHolders(item, write),
-        "The log that will prevail lacks it.",
+        context.health.leaders.some(({ replicaId }) => !holders.includes(replicaId))
+          ? "The new leader lacks it."
+          : "A new leader would lack it.",
       );
     case "lost":
       return createCaption(
         `${value} was acknowledged, but is lost.`,
         !hasLeader(context.health.config)
-          ? "A disk lost it, or an older write had a later timestamp."
+          ? replacedBy === undefined
+            ? "No disk has it any more."
+            : `${nameVersion(replacedBy)} was written earlier, but has a later timestamp.`
           : "The cluster went on with a log that lacks it.",
         `${client} is never told.`,
       );
@@ -203,7 +207,9 @@ function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
         `${value} is on every replica.`,
         outcome === "acknowledged"
           ? `${client} has its acknowledgement, so the write is complete.`
-          : `${client} does not know that, because it got no acknowledgement.`,
+          : outcome === "succeededLate"
+            ? `The acknowledgement was late: ${client} had stopped waiting.`
+            : `The outcome is unknown to ${client}, because it got no acknowledgement.`,
       );
     }
   }

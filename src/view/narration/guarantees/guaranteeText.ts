@@ -48,9 +48,14 @@ export function describeGuarantee(name: VerdictName): { readonly guarantee: stri
   return { guarantee: GUARANTEE_DESCRIPTIONS[name], violation: VIOLATION_TEXT[name] };
 }
 
+/** A checker calls a write lost once that is certain. The screen calls it at risk while its leader still serves it. */
+export function rewordViolation(message: string, { lost, atRisk }: LossFigures): string {
+  return lost === 0 && atRisk > 0 ? message.replace(/, is lost\.$/, ", is at risk.") : message;
+}
+
 interface Losses {
   readonly total: number;
-  readonly fate: "at risk" | "lost" | "will be lost";
+  readonly fate: "at risk" | "lost";
 }
 
 function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state"], note: string): GuaranteeSummary {
@@ -63,12 +68,12 @@ function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state
 }
 
 function brokenVerdict(brokenGuarantee: Verdict, losses: Losses): GuaranteeSummary {
-  // A violation is red, so it avoids the words "at risk", which are always amber.
-  if (brokenGuarantee.name === "AcknowledgedWritesKept")
-    return losses.fate === "lost"
-      ? summarizeLosses(losses, "broken", "")
-      : { ...summarizeLosses({ ...losses, fate: "will be lost" }, "broken", ""), shortText: "Violation" };
-  const sentence = VIOLATION_TEXT[brokenGuarantee.name];
+  const isLoss = brokenGuarantee.name === "AcknowledgedWritesKept";
+  if (isLoss && losses.fate === "lost") return summarizeLosses(losses, "broken", "");
+  // Writes at risk are amber everywhere else, so the verdict says why it is red.
+  const sentence = isLoss
+    ? `Violation: ${plural(losses.total, "write")} at risk`
+    : VIOLATION_TEXT[brokenGuarantee.name];
   return { state: "broken", note: "", sentence, shortText: "Violation" };
 }
 

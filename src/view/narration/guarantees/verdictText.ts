@@ -1,16 +1,18 @@
 /** Sums up a run in the few words of the toolbar's verdict. */
+
 import { plural } from "../../../base/formatText.ts";
-import { countDrillFailures, selectShownWrongAnswer } from "../../store/drillResult.ts";
+import { OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
+import { selectShownWrongAnswer } from "../../store/drillResult.ts";
 import { formatCount, formatList } from "../../store/format.ts";
-import { countFailedRequests, type FailedRequests } from "../../store/requests/failedRequests.ts";
+import { selectFailures } from "../../store/requests/failedRequests.ts";
 import { countWrongResults, selectStaleReplicas, type WrongResultCounts } from "../../store/search/wrongResults.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { selectLossFigures } from "../../store/writes/lostWrites.ts";
-import { listFailures } from "../requests/counterText.ts";
+import { formatOutcomes, listFailedQueries, listWriteOutcomes, type OutcomeCount } from "../requests/counterText.ts";
 import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 
 export interface RunVerdict {
-  /** "failed" means that no write is lost, but clients met failed requests or wrong results. */
+  /** "failed" means that no write is lost, but clients met unsuccessful requests or stale results. */
   readonly state: GuaranteeSummary["state"] | "failed" | "conflict";
   readonly label: string;
   /** Replaces `label` in a narrow toolbar. */
@@ -23,17 +25,27 @@ function createVerdict(state: RunVerdict["state"], label: string, shortText: str
   return { state, label, shortText, description: label };
 }
 
-function judgeRequests(failed: FailedRequests, { stale, wrong }: WrongResultCounts): RunVerdict | undefined {
-  const total = failed.writes + failed.reads + failed.searches;
-  const [flawedCount, flawLabel] = wrong > 0 ? [wrong, "wrong"] : [stale, "stale"];
-  if (total + flawedCount === 0) return undefined;
-  const results = plural(flawedCount, `${flawLabel} result`);
-  if (total === 0)
-    return createVerdict("failed", `${results}, nothing lost`, `${formatCount(flawedCount)} ${flawLabel}`);
-  const failures = listFailures(failed);
-  const subject = failures.length === 1 ? formatList(failures) : plural(total, "request");
-  const suffix = flawedCount > 0 ? results : `${total === failed.writes ? "none" : "nothing"} lost`;
-  return createVerdict("failed", `${subject} failed, ${suffix}`, `${formatCount(total)} failed`);
+/** The toolbar has room for this many counts. Its dialog has them all. */
+const MAX_COUNTS = 2;
+
+function judgeRequests(
+  outcomes: readonly OutcomeCount[],
+  { stale, partial }: WrongResultCounts,
+): RunVerdict | undefined {
+  const [flawedCount, flaw] = stale > 0 ? [stale, OUTCOME_WORDS.stale] : [partial, "partial"];
+  const results = flawedCount > 0 ? [plural(flawedCount, `${flaw} result`)] : [];
+  const [first] = outcomes;
+  if (first === undefined && flawedCount === 0) return undefined;
+  const counts = [...formatOutcomes(outcomes).slice(0, MAX_COUNTS - results.length), ...results];
+  const label = [...counts, ...(first !== undefined && flawedCount > 0 ? [] : ["nothing lost"])].join(", ");
+  const shortText =
+    first === undefined ? `${formatCount(flawedCount)} ${flaw}` : `${formatCount(first.count)} ${first.word}`;
+  return {
+    state: "failed",
+    label,
+    shortText,
+    description: [...formatOutcomes(outcomes), ...results, "nothing lost"].join(", "),
+  };
 }
 
 function judgePreview(view: ViewState): RunVerdict | undefined {
@@ -46,14 +58,15 @@ function judgePreview(view: ViewState): RunVerdict | undefined {
   return createVerdict("failed", `stale data on ${replicasText}`, "stale data");
 }
 
-/** Violations come first, then writes that are lost or at risk, a conflict, restores, failed requests and anomalies. */
+/** Violations come first, then writes that are lost or at risk, a conflict, restores, unsuccessful requests and anomalies. */
 function judgeRun(view: ViewState): RunVerdict {
   const losses = selectLossFigures(view);
   const { state, note, sentence, shortText } = summarizeGuarantees(view, losses);
   const verdict = { state, label: sentence, shortText, description: note === "" ? sentence : `${note}: ${sentence}` };
   if (state === "broken") return verdict;
-  const failed = countDrillFailures(view) ?? countFailedRequests(view);
-  const failedSuffix = failed.writes > 0 ? `, ${formatCount(failed.writes)} failed` : "";
+  const writeOutcomes = listWriteOutcomes(selectFailures(view, "writes"));
+  const [firstOutcome] = formatOutcomes(writeOutcomes, "write");
+  const failedSuffix = firstOutcome === undefined ? "" : `, ${firstOutcome}`;
   if (state === "named") {
     const suffix = losses.atRisk > 0 ? `, ${formatCount(losses.atRisk)} at risk` : failedSuffix;
     return { ...verdict, label: `${plural(losses.lost, "write")} lost${suffix}` };
@@ -74,7 +87,7 @@ function judgeRun(view: ViewState): RunVerdict {
       `${formatCount(recoveredCount)} recovered`,
     );
   const results = countWrongResults(view);
-  const warning = judgeRequests(failed, results) ?? judgePreview(view);
+  const warning = judgeRequests([...writeOutcomes, ...listFailedQueries(view)], results) ?? judgePreview(view);
   if (warning !== undefined || state !== "intact") return warning ?? verdict;
   const { inexact } = results;
   if (inexact > 0)

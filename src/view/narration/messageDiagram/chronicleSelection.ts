@@ -119,8 +119,9 @@ function describeStep(
     const band = { text: sentences[0] ?? "", isRoutine: false };
     return { id, at, actor: undefined, status, marks: [], band, sentences };
   }
-  const endings = facts.flatMap(({ fact }) => {
-    const outcome = OUTCOMES[fact.kind];
+  const endings = facts.flatMap((reported) => {
+    const { fact } = reported;
+    const outcome = reported.source === "client" && reported.isLate ? "succeededLate" : OUTCOMES[fact.kind];
     return outcome !== undefined && "requestId" in fact ? { outcome, id: fact.requestId, hasEnded: true } : [];
   });
   const requests = sent.flatMap(({ content }) =>

@@ -193,7 +193,7 @@ export function selectVictimSteps(
   const write = listWrites(item).find(({ requestId }) => requestId === request);
   const isMarked = source?.steps.some(({ marks }) => marks.some(({ tone }) => tone === "lost"));
   if (source === undefined || isMarked || (write?.fate !== "lost" && write?.fate !== "atRisk")) return source;
-  const text = `The acknowledged ${nameWrite(write.version)} ${write.fate === "lost" ? "is lost" : "will be rolled back"}.`;
+  const text = `The acknowledged ${nameWrite(write.version)} ${write.fate === "lost" ? "is lost" : "is at risk"}.`;
   const ending = { id: undefined, at: steps.now, actor: undefined, status: steps.status, marks: [], sentences: [text] };
   return { ...source, steps: [...source.steps, { ...ending, band: { text, isRoutine: false } }] };
 }

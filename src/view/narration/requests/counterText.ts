@@ -1,64 +1,75 @@
-/** Explains the counters of failed requests, and of lost and recovered writes. */
+/** Words the counts of unsuccessful requests, and of lost and recovered writes. */
 import { plural } from "../../../base/formatText.ts";
+import { OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import {
   countFailures,
   FAILURE_STEPS,
   type FailureCounts,
   type FailureStep,
-  REQUEST_KINDS,
-  type RequestKind,
 } from "../../../model/protocol/requests/requests.ts";
-import { countDrillFailures, type RunWithHistory, selectDrillResult } from "../../store/drillResult.ts";
+import { selectDrillResult } from "../../store/drillResult.ts";
 import { formatCount, formatList } from "../../store/format.ts";
-import { countFailedRequests, type FailedRequests, selectWriteFailures } from "../../store/requests/failedRequests.ts";
+import { type RequestFacts, selectFailures } from "../../store/requests/failedRequests.ts";
 import type { RunState } from "../../store/runState.ts";
 
-export function describeFailures(counts: FailureCounts): string | undefined {
-  const total = countFailures(counts);
-  if (total === 0) return undefined;
-  const { failed, unknown, skipped, succeededLate } = counts;
-  const parts = [
-    failed > 0 ? `${plural(failed, "was", "were")} refused (certainly not applied)` : [],
-    unknown > 0 ? `${plural(unknown, "has", "have")} an unknown outcome (possibly applied)` : [],
-    succeededLate > 0 ? `${plural(succeededLate, "was", "were")} acknowledged only after the timeout` : [],
-    skipped > 0 ? `${plural(skipped, "was", "were")} not sent because too many requests were waiting` : [],
-  ];
-  return `${plural(total, "write")} failed: ${formatList(parts.flat())}.`;
+/** The requests of one kind that have the same outcome. */
+export interface OutcomeCount {
+  readonly count: number;
+  readonly noun: "write" | "read" | "search";
+  readonly word: string;
 }
 
-export function describeFailedWrites(state: RunWithHistory & Pick<RunState, "requests">): string | undefined {
-  const failures = describeFailures(selectWriteFailures(state));
+/** Leaves out the outcomes that no write has. */
+export function listWriteOutcomes(counts: FailureCounts): readonly OutcomeCount[] {
+  return FAILURE_STEPS.flatMap((step) =>
+    counts[step] > 0 ? ({ count: counts[step], noun: "write", word: OUTCOME_WORDS[step] } as const) : [],
+  );
+}
+
+export function listFailedQueries(state: RequestFacts): readonly OutcomeCount[] {
+  const word = OUTCOME_WORDS.unanswered;
+  const outcomes: readonly OutcomeCount[] = [
+    { count: countFailures(selectFailures(state, "reads")), noun: "read", word },
+    { count: countFailures(selectFailures(state, "searches")), noun: "search", word },
+  ];
+  return outcomes.filter(({ count }) => count > 0);
+}
+
+export function formatRequestCount({ count, noun }: OutcomeCount): string {
+  return plural(count, noun, noun === "search" ? "searches" : undefined);
+}
+
+/** For example ["5 writes unknown", "2 refused", "1 read failed"]. `knownNoun` is left out at the start too. */
+export function formatOutcomes(outcomes: readonly OutcomeCount[], knownNoun?: OutcomeCount["noun"]): readonly string[] {
+  return outcomes.map((outcome, index) => {
+    const isNounKnown = outcome.noun === (outcomes[index - 1]?.noun ?? knownNoun);
+    return `${isNounKnown ? formatCount(outcome.count) : formatRequestCount(outcome)} ${outcome.word}`;
+  });
+}
+
+const FAILURE_MEANINGS: Readonly<Record<FailureStep, string>> = {
+  unknown: "timed out, but possibly applied",
+  failed: "certainly not applied",
+  succeededLate: "acknowledged after the timeout",
+  skipped: "too many requests were waiting",
+};
+
+/** For example "5 writes unknown (timed out, but possibly applied) and 2 refused (certainly not applied)." */
+export function describeFailures(counts: FailureCounts): string | undefined {
+  const meanings = FAILURE_STEPS.flatMap((step) => (counts[step] > 0 ? FAILURE_MEANINGS[step] : []));
+  const parts = formatOutcomes(listWriteOutcomes(counts)).map((text, index) => `${text} (${meanings[index]})`);
+  return parts.length === 0 ? undefined : `${formatList(parts)}.`;
+}
+
+export function describeFailedWrites(state: RequestFacts): string | undefined {
+  const failures = describeFailures(selectFailures(state, "writes"));
   const omittedNames = formatList(selectDrillResult(state)?.isolatedClients ?? []);
   return failures && `${failures}${omittedNames && ` The drill leaves out ${omittedNames}.`}`;
 }
 
-const FAILURE_WORDS: Readonly<Record<FailureStep, string>> = {
-  failed: "refused",
-  unknown: "unknown",
-  succeededLate: "late",
-  skipped: "not sent",
-};
-
-/** The note beside the counter of failed writes, such as "5 refused, 2 unknown". It has room for two parts. */
-export function summarizeFailedWrites(counts: FailureCounts): string | undefined {
-  const steps = FAILURE_STEPS.filter((step) => counts[step] > 0);
-  if (steps.length === 1 && counts.unknown > 0) return "outcome unknown";
-  const parts = steps.slice(0, 2).map((step) => `${formatCount(counts[step])} ${FAILURE_WORDS[step]}`);
-  return parts.join(", ") || undefined;
-}
-
-const SINGULAR: Readonly<Record<RequestKind, string>> = { writes: "write", reads: "read", searches: "search" };
-
-/** For example ["1 read", "5 searches"]. */
-export function listFailures(failed: FailedRequests): readonly string[] {
-  return REQUEST_KINDS.flatMap((kind) => (failed[kind] > 0 ? plural(failed[kind], SINGULAR[kind], kind) : []));
-}
-
-export function describeFailedQueries(
-  state: RunWithHistory & Pick<RunState, "requests" | "counters" | "sharded">,
-): string | undefined {
-  const failures = listFailures({ ...(countDrillFailures(state) ?? countFailedRequests(state)), writes: 0 });
-  return failures.length === 0 ? undefined : `${formatList(failures)} failed.`;
+export function describeFailedQueries(state: RequestFacts): string | undefined {
+  const failures = listFailedQueries(state).map(formatRequestCount);
+  return failures.length === 0 ? undefined : `${formatList(failures)} ${OUTCOME_WORDS.unanswered}.`;
 }
 
 export function explainLateLosses({ requests }: Pick<RunState, "requests">): string | undefined {

@@ -70,6 +70,8 @@ function narrateFailures({ run, recovery }: ClientExperience, failures: readonly
   // A list of the kinds that fail occasionally would keep changing.
   const worstFailures = total.length > 0 ? total : failures.slice(0, 1);
   const kinds = formatList(worstFailures.map(({ kind }) => kind));
+  // A write that has timed out may still take effect, so it has not failed.
+  const hasWrites = worstFailures.some(({ kind }) => kind === "writes");
   const cause = worstFailures.find((requests) => requests.cause !== undefined)?.cause;
   const symptom =
     recovery === undefined
@@ -78,7 +80,7 @@ function narrateFailures({ run, recovery }: ClientExperience, failures: readonly
   const button = cause?.step ?? recovery;
   return {
     explainedFailures: "allFailures",
-    headline: `${total.length > 0 ? capitalize(kinds) : `Some ${kinds}`} are failing.`,
+    headline: `${total.length > 0 ? capitalize(kinds) : `Some ${kinds}`} are ${hasWrites ? "unsuccessful" : "failing"}.`,
     reason: cause?.reason ?? symptom,
     ...(cause?.secondaryButton && { secondaryButton: cause.secondaryButton }),
     ...(button === undefined

@@ -59,7 +59,7 @@ export function narrateLossInSearch({ state, history }: StoryContext, causeText?
   const [search] = state.searches;
   if (search?.latency === undefined) return undefined;
   const answeredAt = addTime(search.startedAt, search.latency);
-  const lostHit = [...search.neighbours, ...search.missing].find(({ isLost }) => isLost === true);
+  const lostHit = [...search.neighbours, ...search.missing].find(({ loss }) => loss === "lost");
   const last = history.executedCommands.at(-1);
   if (lostHit === undefined || (last !== undefined && last.event.at > answeredAt)) return undefined;
   const lossEvent = history.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === lostHit.id);

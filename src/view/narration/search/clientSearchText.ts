@@ -109,10 +109,11 @@ export function describeSearchQuality({ outcome, recall, neighbours, missing }: 
     missingCount > 0 ? `${missingCount} missing` : "",
     unsearchable > 0 ? `${unsearchable} not yet searchable` : "",
     skippedCount > 0 ? `${skippedCount} missed by the search` : "",
-    outdatedCount > 0 ? `${outdatedCount} stale` : "",
+    outdatedCount > 0 ? plural(outdatedCount, "stale version") : "",
     ghostCount > 0 ? `${ghostCount} deleted` : "",
   ].filter((fault) => fault !== "");
   const recallText = `recall ${Math.round(recall * 100)}% at the time of the search`;
-  if (faults.length > 0) return `Wrong: ${faults.join(", ")}; ${recallText}.`;
-  return recall === 1 ? `Correct: ${recallText}.` : `Incomplete: ${recallText}.`;
+  const isStale = unsearchable + ghostCount + outdatedCount + missingCount > 0;
+  if (faults.length > 0) return `${isStale ? "Stale" : "Inexact"}: ${faults.join(", ")}; ${recallText}.`;
+  return recall === 1 ? `Correct: ${recallText}.` : `Inexact: ${recallText}.`;
 }

@@ -148,13 +148,9 @@ function narrateNoAnswer(context: StoryContext, preview: PreviewContext): Story 
 }
 
 /** Says whether clients can get the results of a replica that the user chose. No client is looking at them. */
-function describeChosenResults(
-  { health, config }: StoryContext,
-  replica: ReplicaSummary,
-  flaw: "stale" | "wrong",
-): string {
+function describeChosenResults({ health, config }: StoryContext, replica: ReplicaSummary): string {
   const replicaName = nameOf(replica.replicaId);
-  const results = `These results are ${flaw}`;
+  const results = "These results are stale";
   if (!isReachableByClient(health, replica)) return `${results}, but no client can reach ${replicaName}.`;
   return !hasLeader(config) && config.readQuorum > 1
     ? `${results}, but a client’s search merges the results of ${formatReplicaCount(config.readQuorum)}.`
@@ -175,9 +171,7 @@ function narrateWrongAnswer(
       isSlow(replica) && isResponsive(replica) && receivesWrites(context, replica) && offerNormalSpeed(context);
     return {
       headline: lag === undefined ? `${replicaName} is missing a write.` : describeMissingWrites(context, replica, lag),
-      reason: preview.isReplicaChosen
-        ? describeChosenResults(context, replica, "stale")
-        : "The client sees stale results.",
+      reason: preview.isReplicaChosen ? describeChosenResults(context, replica) : "The client sees stale results.",
       ...(restore ? { question: "What if nothing were slow?", button: restore } : next),
     };
   }
@@ -185,10 +179,10 @@ function narrateWrongAnswer(
     const mode = nameEarlierLossModes(context.state);
     const write = mode === undefined ? "An acknowledged write" : `A write from ${mode}`;
     return {
-      headline: `${write} ${marks.has("lost") ? "was lost" : "will be rolled back"}.`,
+      headline: `${write} ${marks.has("lost") ? "was lost" : "is at risk"}.`,
       reason: preview.isReplicaChosen
-        ? describeChosenResults(context, replica, "wrong")
-        : "The client will keep seeing wrong results.",
+        ? describeChosenResults(context, replica)
+        : `The client ${marks.has("lost") ? "will keep seeing" : "sees"} stale results.`,
       ...(preview.correctReplicaId === undefined
         ? { question: "Which guarantees still hold?", button: createGuaranteesButton() }
         : next),

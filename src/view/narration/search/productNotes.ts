@@ -1,6 +1,7 @@
 /** The short corrections shown under stale or missing products in search results. */
 
 import type { ItemPayload } from "../../../model/protocol/item.ts";
+import { OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import type { UserSearchHit } from "../../../model/protocol/requests/receipt.ts";
 import { formatPrice } from "../../store/format.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
@@ -72,7 +73,7 @@ export function getProductNote(product: MarkedResult): ProductNote | undefined {
 }
 
 const HIT_FAULT_NOTES: Readonly<Record<NonNullable<UserSearchHit["fault"]>, string>> = {
-  missing: "not found",
+  missing: "missing",
   skipped: "missed by the index",
   outdated: "stale",
   ghost: "was deleted",
@@ -80,7 +81,8 @@ const HIT_FAULT_NOTES: Readonly<Record<NonNullable<UserSearchHit["fault"]>, stri
 };
 
 /** The note for a product in the answer to a search that was sent; empty if the product is correct. */
-export function describeHitFault({ fault, isLost, isUnsearchable }: UserSearchHit): string {
-  if (isUnsearchable && !isLost) return "awaits a refresh";
-  return fault === undefined ? "" : isLost ? "lost" : HIT_FAULT_NOTES[fault];
+export function describeHitFault({ fault, loss, isUnsearchable }: UserSearchHit): string {
+  if (loss !== undefined) return OUTCOME_WORDS[loss];
+  if (isUnsearchable) return "not yet searchable";
+  return fault === undefined ? "" : HIT_FAULT_NOTES[fault];
 }

@@ -3,6 +3,8 @@
 import { plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
 import { timeBetween } from "../../../base/units.ts";
+import type { ReplicaItemState } from "../../../model/protocol/replication/replicaContents.ts";
+import { OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 import { displayName } from "../../names/shownNames.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
@@ -44,21 +46,30 @@ export interface AnswerVerdict {
   readonly tone: "correct" | "neutral" | "down" | "warning" | "lost";
 }
 
-const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "unsearchable"];
+/** The words for a replica's faulty items, on the map and in the search tabs, with the most serious first. */
+const ITEM_FAULTS: readonly (readonly [label: string, states: readonly ReplicaItemState[]])[] = [
+  [OUTCOME_WORDS.lost, ["lost"]],
+  [OUTCOME_WORDS.atRisk, ["atRisk"]],
+  [OUTCOME_WORDS.stale, ["missing", "outdated", "ghost", "onItsWay"]],
+  ["to refresh", ["unsearchable"]],
+];
+
+/** Counts the most serious kind of fault among a replica's items. Undefined if there is none. */
+export function judgeItems(countOf: (state: ReplicaItemState) => number): AnswerVerdict | undefined {
+  for (const [word, states] of ITEM_FAULTS) {
+    const total = states.reduce((sum, state) => sum + countOf(state), 0);
+    if (total > 0) return { label: `${total} ${word}`, tone: states.includes("lost") ? "lost" : "warning" };
+  }
+  return undefined;
+}
 
 /** Counts the worst kind of fault in an answer. */
 export function judgeAnswer(products: readonly MarkedResult[]): AnswerVerdict {
-  const count = (marks: readonly SearchMark[]): number =>
-    products.filter(({ mark }) => mark !== undefined && marks.includes(mark)).length;
-  const lostCount = count(["lost"]);
-  if (lostCount > 0) return { label: `${lostCount} lost`, tone: "lost" };
-  const faults = [
-    { label: "stale", total: count(STALE_MARKS) },
-    { label: "at risk", total: count(["atRisk"]) },
-    { label: "missed", total: count(["skipped", "displaced"]) },
-  ];
-  const worstFault = faults.find(({ total }) => total > 0);
-  return worstFault
-    ? { label: `${worstFault.total} ${worstFault.label}`, tone: "warning" }
-    : { label: "correct", tone: "correct" };
+  const countOf = (state: SearchMark | ReplicaItemState): number =>
+    products.filter(({ mark }) => mark === state).length;
+  const missedCount = countOf("skipped") + countOf("displaced");
+  return (
+    judgeItems(countOf) ??
+    (missedCount > 0 ? { label: `${missedCount} missed`, tone: "warning" } : { label: "correct", tone: "correct" })
+  );
 }

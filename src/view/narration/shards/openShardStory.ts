@@ -9,13 +9,14 @@ import { displayName } from "../../names/shownNames.ts";
 import { explainLostMajority, labelMember } from "../../store/controller/controllerStatusText.ts";
 import { formatList } from "../../store/format.ts";
 import { summarizeController } from "../../store/shards/shardedController.ts";
-import { classifyLosses } from "../../store/writes/lostWrites.ts";
+import { countLossFigures } from "../../store/writes/lostWrites.ts";
 import type { ClusterHealth } from "../clusterHealth.ts";
 import { explainSlowCatchUp } from "../leaderless/leaderlessSettingsText.ts";
 import { describeExclusion, explainAwaitedExclusion } from "../leaderless/metadataStories.ts";
 import { putFailingClientsFirst } from "../requests/failingClientStories.ts";
 import type { Story } from "../storyTypes.ts";
 import { attributeLosses } from "../writes/modeResultText.ts";
+import { describeShardLosses } from "../writes/writeOutcomeText.ts";
 import { describeUnavailableMachines } from "./machineStatusText.ts";
 import { withRestartProgress } from "./rollingRestartStories.ts";
 import {
@@ -81,14 +82,14 @@ function summarizeShard(context: ShardedStoryContext, shardFrame: ShardFrame): S
     : shardFrame.leader === undefined
       ? `${name} has no leader.`
       : `${name}: ${displayName(shardFrame.leader)} is the leader.`;
-  const { lost, pending } = classifyLosses(shardFrame);
-  const [verb, total] = pending > 0 ? ["will lose", pending] : ["lost", lost];
+  const { lost, atRisk } = countLossFigures(shardFrame);
+  const isPending = shardFrame.pendingLosses > 0;
+  const total = isPending ? atRisk : lost;
   return total > 0
     ? {
-        headline: `${name} ${verb} ${plural(total, "acknowledged write")}.`,
+        headline: describeShardLosses(name, total, isPending),
         reason:
-          faults +
-          (attributeLosses(context.state, verb === "lost" ? "lost" : "atRisk") ?? describeReplicas(shardFrame)),
+          faults + (attributeLosses(context.state, isPending ? "atRisk" : "lost") ?? describeReplicas(shardFrame)),
       }
     : {
         headline: delay === undefined ? leadership : `${name}: a replica is missing some writes.`,

@@ -83,7 +83,7 @@ export function narrateRestartOutcome({ sharded }: ShardedStoryContext): Story |
   );
   return {
     headline: `The rolling restart ${isComplete ? "is complete" : "ended early"}. ${lossText}`,
-    reason: `${describeWriteOutages(requests, from, to)} Since the restart began, ${failed === 0 ? "no write" : formatWriteCount(failed)} failed.`,
+    reason: `${describeWriteOutages(requests, from, to)} Since the restart began, ${failed === 0 ? "no write" : formatWriteCount(failed)} ${failed > 1 ? "were" : "was"} unsuccessful.`,
     question: "What is happening inside a shard?",
     button: createShowShardButton(longestOutage),
     ...(lateLossText && { note: `Of the losses, ${lateLossText}` }),

@@ -14,7 +14,7 @@ import { listShardCountdowns } from "../../store/shards/shardedController.ts";
 import { pickMachineToKill, withAttachedClients } from "../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { classifyLosses } from "../../store/writes/lostWrites.ts";
+import { countLossFigures } from "../../store/writes/lostWrites.ts";
 import { createSkipButton } from "../controller/controllerButtons.ts";
 import { withDroppingRemedy } from "../controller/droppedFollowerText.ts";
 import { describeNprobe } from "../events/commandText.ts";
@@ -26,7 +26,7 @@ import { createCommandButton, createKillButton, createRealTimeButton, PLAY_BUTTO
 import { pickFittingHeadline, spellNumber, spellQuantity } from "../storyPhrases.ts";
 import type { Story, StoryButton } from "../storyTypes.ts";
 import { compareModes } from "../writes/modeResultText.ts";
-import { withLateLosses } from "../writes/writeOutcomeText.ts";
+import { describeShardLosses, withLateLosses } from "../writes/writeOutcomeText.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
 import { narrateOpenShard } from "./openShardStory.ts";
 import { narrateOutagePreview } from "./outagePreviewStory.ts";
@@ -264,27 +264,25 @@ function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question"
 
 /** The story after acknowledged writes were lost. */
 function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
-  const losses = context.sharded.shards.map(classifyLosses);
-  const isPending = losses.some(({ pending }) => pending > 0);
-  const lostPerShard = losses.map((loss) => (isPending ? loss.pending : loss.lost));
+  const losses = context.sharded.shards.map(countLossFigures);
+  const isPending = context.sharded.shards.some(({ pendingLosses }) => pendingLosses > 0);
+  const lostPerShard = losses.map((loss) => (isPending ? loss.atRisk : loss.lost));
   const total = lostPerShard.reduce((sum, count) => sum + count, 0);
   const lossy = lostPerShard.flatMap((count, shard) => (count > 0 ? [shard] : []));
   const [first] = lossy;
   if (first === undefined) return undefined;
-  const countText = plural(total, "acknowledged write");
   const shardsText =
     lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
-  const intactCount = losses.filter((loss) => loss.lost + loss.pending === 0).length;
+  const intactCount = losses.filter((loss) => loss.lost + loss.atRisk === 0).length;
   // A successor from the in-sync set lacks writes because its leader had dropped it.
   const mayDrop =
     mayDropFollowers(context.cluster) && lossy.every((shard) => context.sharded.shards[shard]?.wasSuccessorInSync);
-  const verb = isPending ? "will lose" : "lost";
   return {
-    headline: `${shardsText} ${verb} ${countText}.`,
+    headline: describeShardLosses(shardsText, total, isPending),
     reason: withLateLosses(
       intactCount === 0
         ? lossy.length === lostPerShard.length
-          ? `Every shard ${verb} writes.`
+          ? `Every shard ${isPending ? "has writes at risk" : "lost writes"}.`
           : "Every other shard has lost writes already."
         : `${capitalize(spellQuantity(intactCount, "shard"))} lost nothing.`,
       context.sharded.requests,

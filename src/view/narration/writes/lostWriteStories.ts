@@ -7,7 +7,7 @@ import type { Verdict } from "../../../model/protocol/guarantees/verdict.ts";
 import { defaultQuorumSize, keepsWritesOnFailover } from "../../../model/protocol/replication/quorumSizes.ts";
 import { formatCount, formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
-import { classifyLosses } from "../../store/writes/lostWrites.ts";
+import { countLossFigures } from "../../store/writes/lostWrites.ts";
 import { findReachableReplicas, isResponsive } from "../clusterHealth.ts";
 import {
   createHealButton,
@@ -130,12 +130,15 @@ function explainSharedLoss(
 
 /** The story for writes that no replica will keep, from just before their rollback on. */
 function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof suggestNextStep): Story {
-  const { pending } = classifyLosses(context.state);
-  const lostCount = pending || context.losses.total;
+  const { lost, atRisk } = countLossFigures(context.state);
+  const isPending = context.state.pendingLosses > 0;
+  const lostCount = isPending ? atRisk : lost;
   const heldBy = findDurabilityVerdict(context)?.heldBy;
   const holder = heldBy?.length === 1 ? heldBy[0] : undefined;
   const [wasOrWere, pronoun] = lostCount === 1 ? ["was", "it"] : ["were", "them"];
-  const [outcomeText, hasOrHad] = pending > 0 ? ["will be rolled back", "has"] : [`${wasOrWere} lost`, "had"];
+  const [outcomeText, hasOrHad] = isPending
+    ? [`${lostCount === 1 ? "is" : "are"} at risk`, "has"]
+    : [`${wasOrWere} lost`, "had"];
   const successor = holder === undefined ? undefined : findSuccessor(context, holder);
 
   return {
@@ -143,7 +146,7 @@ function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof sugge
     showsLogTerms: true,
     ...buildLossTrace(context, holder),
     reason:
-      attributeLosses(context.state, pending > 0 ? "atRisk" : "lost") ??
+      attributeLosses(context.state, isPending ? "atRisk" : "lost") ??
       (holder === undefined
         ? (describeLateLosses(context.state.requests, lostCount) ??
           explainSharedLoss(context, heldBy, pronoun) ??
@@ -174,10 +177,11 @@ function narrateWritesPendingRollback(
       : losses.doomed === losses.total
         ? lateLossText
         : `Of all ${formatCount(losses.total)} losses, ${lateLossText}`;
-  const pronoun = losses.doomed === 1 ? "it" : "them";
+  const count = countLossFigures(state).atRisk;
+  const pronoun = count === 1 ? "it" : "them";
   return {
     explainedFailures: "someFailures",
-    headline: `The new leader ${nameOf(leader.replicaId)} is missing ${formatWriteCount(losses.doomed, "acknowledged")}.`,
+    headline: `The new leader ${nameOf(leader.replicaId)} is missing ${formatWriteCount(count, "acknowledged")}.`,
     showsLogTerms: true,
     reason: `Only ${names} ${hasOrHave(holders)} ${pronoun}. ${acknowledgedText}`,
     question: `Can ${names} bring ${pronoun} back?`,
@@ -199,7 +203,7 @@ export function narrateLostWrites(
     const isHolderReachable = holders.some((holder) => isResponsive(holder) && reachableReplicas.includes(holder));
     // A replica discards these writes as soon as it hears from the new leader.
     // Once some of them are gone for good, the counters call them all lost.
-    if (isHolderReachable || classifyLosses(state).pending === 0) return narratePermanentLoss(context, suggestRemedy);
+    if (isHolderReachable || state.pendingLosses === 0) return narratePermanentLoss(context, suggestRemedy);
     if (holders.length > 0)
       return { ...narrateWritesPendingRollback(context, leader, holders), ...offerCauses(context) };
   }

@@ -1,24 +1,22 @@
 /** Says what happened to the writes of each replication mode. */
 
 import { plural } from "../../../base/formatText.ts";
-import { countFailures } from "../../../model/protocol/requests/requests.ts";
 import type { ModeResult } from "../../../model/protocol/writes/modeCounts.ts";
 import { MODE_TITLES } from "../../store/clusterKind.ts";
 import { formatCount, formatList } from "../../store/format.ts";
 import { type ModeFacts, rankOtherModes, selectComparedModes } from "../../store/writes/modeResults.ts";
-import { describeFailures } from "../requests/counterText.ts";
+import { describeFailures, formatOutcomes, listWriteOutcomes } from "../requests/counterText.ts";
 import type { StoryContext } from "../storyContext.ts";
 import type { Story } from "../storyTypes.ts";
 
-/** For example "Quorum mode lost nothing, but 12 writes failed." */
+/** For example "Quorum mode lost nothing, with 12 writes unknown." */
 function summarizeMode(result: ModeResult): string {
   const { mode, lost, atRisk } = result;
   const name = `${MODE_TITLES[mode]} mode`;
-  const failed = countFailures(result.failures);
+  const [outcome] = formatOutcomes(listWriteOutcomes(result.failures), lost > 0 ? "write" : undefined);
   if (lost === 0 && atRisk > 0)
     return `${name} ${result.isRecorded ? "had" : "has"} ${plural(atRisk, "write")} at risk.`;
-  if (lost === 0) return `${name} lost nothing${failed === 0 ? "" : `, but ${plural(failed, "write")} failed`}.`;
-  return `${name} lost ${plural(lost, "write")}${failed === 0 ? "" : `, and ${formatCount(failed)} more failed`}.`;
+  return `${name} lost ${lost === 0 ? "nothing" : plural(lost, "write")}${outcome === undefined ? "" : `, with ${outcome}`}.`;
 }
 
 /** A story's reason has room for this many modes. */
@@ -89,7 +87,7 @@ export function describeModeResult({
   return [
     `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}, and lost ${lost === 0 ? "none" : formatCount(lost)} of them.`,
     atRisk > 0 ? `${isRecorded ? plural(atRisk, "was", "were") : plural(atRisk, "is", "are")} at risk.` : [],
-    describeFailures(failures) ?? "No write failed.",
+    describeFailures(failures) ?? "No write was unsuccessful.",
     replay === undefined ? [] : `The replay of the faults from before the switch to this mode is ${replay}.`,
     isRecorded ? "These figures were recorded before the run was replayed in another mode." : [],
   ]

@@ -1,5 +1,6 @@
 /** Sentences about what became of the clients' writes. */
 
+import { plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
 import { type Micros, micros } from "../../../base/units.ts";
 import type { RequestsFrame } from "../../../model/protocol/requests/requests.ts";
@@ -14,6 +15,12 @@ export function describeWriteOutages({ writeOutages }: RequestsFrame, from: Micr
   if (overlappingOutages.some((outage) => outage.to === undefined)) return "Some clients are still waiting to write.";
   const total = overlappingOutages.reduce((sum, outage) => sum + (outage.to ?? to) - Math.max(outage.from, from), 0);
   return `Clients saw write outages of ${formatDuration(micros(total))} in total.`;
+}
+
+/** `subject` is one shard or several, such as "Shard A". */
+export function describeShardLosses(subject: string, count: number, isAtRisk: boolean): string {
+  const writes = plural(count, "acknowledged write");
+  return isAtRisk ? `${subject}: ${writes} ${count === 1 ? "is" : "are"} at risk.` : `${subject} lost ${writes}.`;
 }
 
 /** Says how many of the `lostCount` writes were acknowledged too late for a real client. Undefined if none was. */

@@ -1,7 +1,7 @@
 /** Describes a write receipt: the request, its outcome and which replicas have stored it. */
 
 import { formatDuration } from "../../../base/formatTime.ts";
-import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import { isAcknowledged, OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import { listAwaitedReplicas, type Receipt } from "../../../model/protocol/requests/receipt.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
@@ -10,37 +10,24 @@ import type { ReplicaSummary } from "../../store/runState.ts";
 import { describeWriteVersion } from "../events/eventText.ts";
 import { formatReplicaNames } from "../storyPhrases.ts";
 
-/** The displayed outcome of a write. Each has its own sign, so that colour is never the only difference. */
-export type ReceiptState = Receipt["outcome"] | "rolledBack" | "atRisk";
-
-/** The displayed outcome of a write. A rollback replaces an earlier outcome, unless some disk has the write again. */
-export function getReceiptState(
-  { requestId, outcome, rolledBack, storedOn }: Receipt,
-  eventsAtRisk: readonly ClusterEvent[] = [],
-): ReceiptState {
-  if (eventsAtRisk.some(({ fact }) => fact.kind === "writeLost" && fact.requestId === requestId)) return "atRisk";
-  if (outcome === "lost" || outcome === "discarded") return outcome;
-  return rolledBack.length > 0 && storedOn.length === 0 ? "rolledBack" : outcome;
-}
-
-const outcomeText: Record<ReceiptState, string> = {
-  pending: "pending",
-  acknowledged: "acknowledged",
-  unknown: "outcome unknown: it may have succeeded",
-  failed: "failed: nothing was written",
-  rolledBack: "rolled back",
-  atRisk: "acknowledged, but at risk",
-  lost: "acknowledged, then lost",
-  discarded: "acknowledged, then discarded by a restore",
+const OUTCOME_TEXTS: Readonly<Record<Receipt["outcome"], string>> = {
+  pending: OUTCOME_WORDS.pending,
+  acknowledged: OUTCOME_WORDS.acknowledged,
+  succeededLate: `acknowledged ${OUTCOME_WORDS.succeededLate}`,
+  unknown: `outcome ${OUTCOME_WORDS.unknown} to its client`,
+  failed: `${OUTCOME_WORDS.failed}: nothing was written`,
+  skipped: `${OUTCOME_WORDS.skipped}: the client is busy`,
+  atRisk: `acknowledged, but ${OUTCOME_WORDS.atRisk}`,
+  lost: `acknowledged, then ${OUTCOME_WORDS.lost}`,
+  discarded: `acknowledged, then ${OUTCOME_WORDS.discarded} by a restore`,
 };
 
 /** The outcome of a write in words, such as "acknowledged after 21 ms, redirected once". */
-export function describeReceiptOutcome(receipt: Receipt, state: ReceiptState = getReceiptState(receipt)): string {
-  const { latency, redirects } = receipt;
-  if (receipt.lacksMetadata) return "refused without the metadata's leader: nothing was written";
-  const latencyText = latency === undefined || state !== "acknowledged" ? "" : ` after ${formatDuration(latency)}`;
+export function describeReceiptOutcome({ outcome, latency, redirects, lacksMetadata }: Receipt): string {
+  if (lacksMetadata) return "refused without the metadata's leader: nothing was written";
+  const latencyText = latency === undefined || !isAcknowledged(outcome) ? "" : ` after ${formatDuration(latency)}`;
   const detour = redirects === 0 ? "" : `, redirected ${redirects === 1 ? "once" : `${redirects} times`}`;
-  return `${outcomeText[state]}${latencyText}${detour}`;
+  return `${OUTCOME_TEXTS[outcome]}${latencyText}${detour}`;
 }
 
 /** A write in words, such as "c1 writes Rain jacket". */

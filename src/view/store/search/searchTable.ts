@@ -342,7 +342,7 @@ const faultNames: readonly (readonly [keyof SearchFaults, string, string])[] = [
   ["unsearchable", "not yet searchable", "not yet searchable"],
   ["displaced", "displaced", "displaced"],
   ["skipped", "missed by the search", "missed by the search"],
-  ["outdated", "stale", "stale"],
+  ["outdated", "stale version", "stale versions"],
   ["ghost", "deleted", "deleted"],
   ["atRisk", "at risk", "at risk"],
   ["lost", "lost", "lost"],
@@ -350,7 +350,7 @@ const faultNames: readonly (readonly [keyof SearchFaults, string, string])[] = [
   ["moved", "moved", "moved"],
 ];
 
-/** The faults of one answer in a few words: "2 missing, 1 stale". */
+/** The faults of one answer in a few words: "2 missing, 1 stale version". */
 export function summarizeSearchFaults({ alive, faults }: Pick<SearchColumn, "alive" | "faults">): string {
   if (!alive) return "down";
   const parts = faultNames.flatMap(([fault, singular, plural]) => {

@@ -31,8 +31,8 @@ export function selectStaleReplicas(state: ViewState): readonly string[] {
 export interface WrongResultCounts {
   /** Results that missed an acknowledged write. */
   readonly stale: number;
-  /** Merged results of a sharded cluster that were wrong or left out a shard. */
-  readonly wrong: number;
+  /** Merged results of a sharded cluster that left out a shard. */
+  readonly partial: number;
   /** Results in which an approximate search missed an item. */
   readonly inexact: number;
 }
@@ -42,7 +42,7 @@ export function countWrongResults({
   searchQuality,
 }: Pick<ViewState, "sharded" | "searchQuality">): WrongResultCounts {
   if (sharded === undefined)
-    return { stale: searchQuality?.stale ?? 0, wrong: 0, inexact: searchQuality?.skipped ?? 0 };
+    return { stale: searchQuality?.stale ?? 0, partial: 0, inexact: searchQuality?.skipped ?? 0 };
   const { wrong, partial, inexact } = sharded.searchCounts;
-  return { stale: 0, wrong: wrong - inexact + partial, inexact };
+  return { stale: wrong - inexact, partial, inexact };
 }

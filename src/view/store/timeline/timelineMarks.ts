@@ -1,11 +1,11 @@
 /** The loss events whose writes are still only at risk, and the timeline's markers with those events relabelled. */
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { LaneMark, RunState } from "../runState.ts";
-import { classifyLosses } from "../writes/lostWrites.ts";
 
 type Marks = readonly LaneMark[];
 
 interface RelabelledMarks {
+  readonly requestIds: RunState["reportedAtRisk"];
   readonly events: readonly ClusterEvent[];
   readonly marks: Marks;
 }
@@ -15,20 +15,17 @@ const NO_EVENTS: readonly ClusterEvent[] = [];
 /** Views compare lists by identity, so an unchanged result must be the same list. */
 const relabelCache = new WeakMap<Marks, RelabelledMarks>();
 
-function relabel(state: RunState): RelabelledMarks | undefined {
-  const { marks } = state.allShards ?? state.lanes;
-  // Doomed writes have no marker yet, and earlier markers belong to earlier losses.
-  const count = classifyLosses(state).pending - state.doomedWrites;
-  if (count <= 0) return undefined;
-  const past = marks.filter(({ kind, event }) => kind === "lost" && event.sequence <= state.extent.lastSequence);
-  const events = past.slice(-count).map(({ event }) => event);
-  if (events.length === 0) return undefined;
+function relabel({ allShards, lanes: { marks }, reportedAtRisk: requestIds }: RunState): RelabelledMarks | undefined {
+  // The shard overview has markers only for commands.
+  if (allShards !== undefined || requestIds.length === 0) return undefined;
   const cached = relabelCache.get(marks);
-  if (cached?.events.length === events.length && cached.events[0] === events[0]) return cached;
-  const atRisk = new Set(events);
+  if (cached?.requestIds === requestIds) return cached;
+  const isAtRisk = ({ event: { fact } }: LaneMark): boolean =>
+    fact.kind === "writeLost" && requestIds.includes(fact.requestId);
   const result: RelabelledMarks = {
-    events,
-    marks: marks.map((mark) => (atRisk.has(mark.event) ? { ...mark, kind: "atRisk" } : mark)),
+    requestIds,
+    events: marks.filter(isAtRisk).map(({ event }) => event),
+    marks: marks.map((mark) => (isAtRisk(mark) ? { ...mark, kind: "atRisk" } : mark)),
   };
   relabelCache.set(marks, result);
   return result;

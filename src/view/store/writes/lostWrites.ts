@@ -19,19 +19,15 @@ export function countLostWrites({
   return { total: Math.max(0, acknowledgedWritesLost - writesRecovered) + doomedWrites, doomed: doomedWrites };
 }
 
-/** The two parts of {@link LossCounts.total}. */
-export interface LossSplit {
-  readonly lost: number;
-  /** Writes that await their rollback. Like stranded writes, they are shown as at risk. */
-  readonly pending: number;
-}
-
-export function classifyLosses(
-  facts: Pick<RunState | ModeCounts, "counters" | "doomedWrites" | "pendingLosses">,
-): LossSplit {
+/** Disjoint counts of a run, a shard or a mode. */
+export function countLossFigures(
+  facts: Pick<RunState | ModeCounts, "counters" | "doomedWrites" | "pendingLosses"> & {
+    readonly stranded?: { readonly count: number } | undefined;
+  },
+): Omit<LossFigures, "omittedLate"> {
   const { total } = countLostWrites(facts);
   const pending = Math.min(total, facts.pendingLosses);
-  return { lost: total - pending, pending };
+  return { lost: total - pending, atRisk: pending + (facts.stranded?.count ?? 0) };
 }
 
 /** Disjoint counts, which every counter and the list of writes share. */
@@ -48,8 +44,8 @@ export function countLateLosses({ requests, counters }: Pick<RunState, "requests
 }
 
 export function selectLossFigures(state: RunState & RunWithHistory): LossFigures {
-  const { lost, pending } = classifyLosses(state);
+  const { lost, atRisk } = countLossFigures(state);
   const lateLosses = countLateLosses(state);
   const omittedLate = selectDrillResult(state) !== undefined && lateLosses < lost ? lateLosses : 0;
-  return { lost: lost - omittedLate, omittedLate, atRisk: pending + (state.stranded?.count ?? 0) };
+  return { lost: lost - omittedLate, omittedLate, atRisk };
 }

@@ -1,24 +1,29 @@
-/** Lost and failed writes by replication mode. */
+/** Lost and unsuccessful writes by replication mode. */
 import type { ReplicationMode } from "../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { addFailures, countFailures, NO_FAILURES } from "../../../model/protocol/requests/requests.ts";
-import type { ModeResult } from "../../../model/protocol/writes/modeCounts.ts";
+import { MAX_MODE_FAULTS, type ModeResult } from "../../../model/protocol/writes/modeCounts.ts";
 import type { ViewState } from "../viewStore.ts";
-import { classifyLosses } from "./lostWrites.ts";
+import { countLossFigures } from "./lostWrites.ts";
 
 /** Adds up the counts of several shards, or reads one cluster's counts. */
 export function sumModeCounts(parts: readonly Pick<Frame, "modes">[]): readonly ModeResult[] {
   const results = new Map<ReplicationMode, ModeResult>();
   for (const counts of parts.flatMap(({ modes }) => modes)) {
     const { mode } = counts;
-    const sum = results.get(mode) ?? { acknowledged: 0, failures: NO_FAILURES, lost: 0, atRisk: 0 };
-    const { lost, pending } = classifyLosses(counts);
+    const sum = results.get(mode) ?? { acknowledged: 0, failures: NO_FAILURES, faults: [], lost: 0, atRisk: 0 };
+    const { lost, atRisk } = countLossFigures(counts);
     results.set(mode, {
       mode,
       acknowledged: sum.acknowledged + counts.acknowledged,
       failures: addFailures(sum.failures, counts.failures),
+      // A machine hosts the leaders of some shards and followers of others.
+      faults:
+        parts.length === 1
+          ? counts.faults
+          : [...(sum.faults ?? []), ...counts.faults.map(({ kind }) => ({ kind }))].slice(0, MAX_MODE_FAULTS),
       lost: sum.lost + lost,
-      atRisk: sum.atRisk + pending + counts.stranded,
+      atRisk: sum.atRisk + atRisk,
     });
   }
   return [...results.values()];
@@ -42,6 +47,7 @@ function subtractReplay(result: ModeResult, replayed: ModeResult): ModeResult {
     ...result,
     acknowledged: Math.max(0, result.acknowledged - replayed.acknowledged),
     failures,
+    faults: result.faults?.slice(replayed.faults?.length),
     replay: "excluded",
   };
 }
@@ -84,7 +90,7 @@ export function listModeResults({
 }
 
 /**
- * The modes to show side by side, with the current mode last. Empty while no other mode has lost or failed a write,
+ * The results by mode, with the current mode last. Empty while no other mode has harmed a write,
  * because the run's totals then describe the current mode.
  */
 export function selectComparedModes(facts: ModeFacts): readonly ModeResult[] {
@@ -99,4 +105,33 @@ export function rankOtherModes(modes: readonly ModeResult[]): readonly ModeResul
     .slice(0, -1)
     .filter(hasHarmedWrites)
     .sort((a, b) => b.lost - a.lost || b.atRisk - a.atRisk);
+}
+
+function haveMetSameFaults({ faults = [] }: ModeResult, { faults: otherFaults = [] }: ModeResult): boolean {
+  if (faults.length === 0 || faults.length >= MAX_MODE_FAULTS || faults.length !== otherFaults.length) return false;
+  // A leaderless cluster has no leader that a fault could hit.
+  return faults.every(({ kind, atLeader }, index) => {
+    const other = otherFaults[index];
+    return kind === other?.kind && (atLeader ?? other.atLeader) === (other.atLeader ?? atLeader);
+  });
+}
+
+/**
+ * The modes to show side by side: those that have met the same faults as the current mode, which comes last. Empty if
+ * there is none, or if another mode has lost writes that the comparison would hide.
+ */
+export function selectFairComparison(facts: ModeFacts): readonly ModeResult[] {
+  const modes = selectComparedModes(facts);
+  const last = modes.at(-1);
+  // Until a replayed mode meets a fault of its own, the replay is its result.
+  const replayed =
+    last?.replay === "excluded" && last.faults?.length === 0 && facts.currentBranch?.modeSwitch?.replayed;
+  const current = replayed ? { ...replayed, replay: "included" as const } : last;
+  if (current === undefined) return [];
+  const otherModes = modes.slice(0, -1);
+  const fairModes = otherModes.filter((result) => haveMetSameFaults(result, current));
+  const hidesLoss = otherModes.some(
+    (result) => !fairModes.includes(result) && !result.isRecorded && result.lost + result.atRisk > 0,
+  );
+  return hidesLoss || !fairModes.some(hasHarmedWrites) ? [] : [...fairModes, current];
 }

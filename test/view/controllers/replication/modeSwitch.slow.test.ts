@@ -103,7 +103,7 @@ it("reports the failures of a replay that the counter leaves out", async () => {
   await setReplicationMode(page, "quorum");
   await expectResults(page, expect.stringMatching(/^leaderless/), "quorum: 0 lost, 0 failed");
   expect(selectStory(page.store.getState()).reason).toMatch(
-    /^In a replay .* but \d+ writes failed\. Later faults are counted separately\.$/,
+    /^In a replay .* with \d+ writes unknown\. Later faults are counted separately\.$/,
   );
   expect(selectComparedModes(page.store.getState()).map(describeModeResult)).toEqual([
     expect.stringContaining("recorded before the run was replayed"),

@@ -59,7 +59,7 @@ describe("describeEvent", () => {
         "r1 stopped rebuilding its search index, which was switched off",
         "c1's delete of p-318 is acknowledged after 26 ms: entry 42 of term 3",
         "c1 was not told whether its delete of p-318 took effect: outcome unknown",
-        "c1's delete of p-318 failed: nothing was written",
+        "c1's delete of p-318 was refused: nothing was written",
         "r2 redirected c1 to r1",
         "r2 could not tell c1 who the leader is",
         "r3 answered c1's search with 5 items in 22 ms",

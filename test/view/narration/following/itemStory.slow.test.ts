@@ -43,7 +43,7 @@ describe("the captions of a followed write", () => {
       [
         "c1 learns that €10 is acknowledged. For the client, it is done. The write is only on r1.",
         "r3 becomes the leader, without €10. The followers must match the new leader's log.",
-        "€10 was acknowledged, but is at risk. The write is only on r1. The log that will prevail lacks it.",
+        "€10 was acknowledged, but is at risk. The write is only on r1. The new leader lacks it.",
       ]
     `);
     await walk.press("Restart r1");
@@ -64,7 +64,7 @@ describe("the captions of a followed write", () => {
     expect([walk.caption, ...(await walk.stepUntil())]).toMatchInlineSnapshot(`
       [
         "c1 waits for €10 to be acknowledged. r1 needs 3 of 3 copies to acknowledge a write. r3 is down. The write is only on r1 and r2.",
-        "c1 stops waiting for €10. The client cannot know whether it took effect. The write is only on r1 and r2.",
+        "c1 stops waiting for €10. The outcome is unknown: the write may still take effect. The write is only on r1 and r2.",
         "The outcome of €10 is unknown to c1. The write is only on r1 and r2. r3 is down. It is missing on r3.",
       ]
     `);
@@ -81,7 +81,7 @@ describe("the captions of a followed write", () => {
         "c3 sends a read to r3. A read sees only the writes that have been applied.",
         "r3 answers c3 with €129.90. That is what its own store holds.",
         "r1 learns that r2 has received €10. No client waits for this reply.",
-        "c3 read €129.90 from r3, missing its own write. €10 was acknowledged before this read began, but the answer lacked it.",
+        "c3 read €129.90 from r3, missing its own write. €10 was acknowledged before this read began, so the answer is stale.",
       ]
     `);
   });
@@ -191,7 +191,7 @@ describe("the captions of a followed write", () => {
       [
         "c1 sends €10 to r1. r1 is down. Only the leader takes writes.",
         "c1 waits for a replica that takes €10. r1 was down, and its machine refused the connection. The client keeps trying.",
-        "c1 gives up on €10. No replica took the write.",
+        "c1 gives up on €10. The write was refused, so nothing was written.",
         "€10 was refused. No replica took it from c1, so nothing was written. There is no leader.",
       ]
     `);

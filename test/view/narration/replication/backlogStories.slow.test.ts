@@ -134,7 +134,7 @@ it("synchronous writes wait for a slowed follower, and then time out", async () 
   const page = new MenuRun(buildMenuConfig({ mode: "synchronous" }));
   await page.choose(r3, "Slow down");
   expect(page.storyAfter(seconds(2)).headline).toBe("r3 is slow, and so are writes.");
-  expect(page.storyAfter(seconds(15)).headline).toBe("Writes are failing.");
+  expect(page.storyAfter(seconds(15)).headline).toBe("Writes are unsuccessful.");
   await page.choose(r3, "Restore normal speed");
   expect(page.storyAfter(seconds(3)).headline).toBe("r3 is at normal speed and has caught up.");
   expect(countElections(page)).toBe(0);

@@ -58,7 +58,7 @@ describe.each([
     for (const command of commands) run.give(command);
     const story = run.storyAfter(seconds(20));
     expect([story.headline, story.reason]).toEqual([
-      expect.stringMatching(/writes.* are failing\.$/i),
+      expect.stringMatching(/writes.* are unsuccessful\.$/i),
       expect.stringMatching(cause),
     ]);
     expect(findStyleProblems(story)).toEqual([]);
@@ -68,7 +68,7 @@ describe.each([
     const run = startRun({ mode }, shards);
     run.give({ kind: "partition", groups: [[c1]] });
     expect(run.storyAfter(seconds(10))).toMatchObject({
-      headline: expect.stringMatching(/^Some writes.* are failing|cannot write/),
+      headline: expect.stringMatching(/^Some writes.* are unsuccessful|cannot write/),
       reason: expect.stringMatching(/^A partition separates|cannot reach any replica/),
       button: { label: "Heal the network" },
     });
@@ -86,7 +86,7 @@ it("the story of a single shard reports its failing clients, and still leads bac
   run.store.patchState({ shard: 0 });
   run.give({ kind: "partition", groups: [[c1]] });
   expect(run.storyAfter(seconds(10))).toMatchObject({
-    headline: expect.stringMatching(/^Shard A: some .* are failing\.$/),
+    headline: expect.stringMatching(/^Shard A: some .* are (failing|unsuccessful)\.$/),
     button: { label: "Back to all shards" },
   });
 });
@@ -95,7 +95,7 @@ it("a rolling restart that blocks writes says so, and can still be cancelled", (
   const run = startRun({ mode: "synchronous" });
   run.give({ kind: "restartAll", lasts: seconds(10), caughtUp: true, leaderLast: true, handOver: true });
   expect(run.storyAfter(seconds(5))).toMatchObject({
-    headline: "Writes are failing.",
+    headline: "Writes are unsuccessful.",
     reason: "Too few replicas are available for a write quorum.",
     secondaryButton: { label: "Cancel restart" },
   });
@@ -140,7 +140,7 @@ describe("after a sharded rolling restart", () => {
     const failed = run.eventsSince(from).filter((event) => getFailedKind(event) === "writes").length;
     expect(story.headline).toBe("The rolling restart is complete. Nothing was lost.");
     const [, outage, told] = assertDefined(
-      /^Clients saw write outages of (.*) s in total\. Since the restart began, (\d+) writes failed\.$/.exec(
+      /^Clients saw write outages of (.*) s in total\. Since the restart began, (\d+) writes were unsuccessful\.$/.exec(
         story.reason,
       ) ?? undefined,
       story.reason,

@@ -84,7 +84,7 @@ describe("describing a client's search", () => {
       missing: [{ id: "c", name: "Tin cup", score: 0.5, fault: "missing" }],
     });
     expect(describeSearchQuality(search)).toBe(
-      "Wrong: 1 missing, 1 stale, 1 deleted; recall 50% at the time of the search.",
+      "Stale: 1 missing, 1 stale version, 1 deleted; recall 50% at the time of the search.",
     );
     expect(describeSearchRouting(search)).toMatch(/^c1 asked r2 and r1, one after the other\./);
   });

@@ -97,7 +97,7 @@ function claimsAbout(
     [/^(r\d) is missing a write$/, () => own?.lag === undefined],
     [/^(r\d)’s results are correct$/, (t) => t.unled || isRight],
     [/^Every item in them is up to date$/, (t) => t.unled || isRight],
-    [/^An acknowledged write (?:was lost|will be rolled back)$/, (t) => t.lost > 0],
+    [/^An acknowledged write (?:was lost|is at risk)$/, (t) => t.lost > 0],
     [/^The client (?:sees stale|(will keep seeing) wrong) results$/, (t) => t.unled || !isSame],
     [/^They include an unacknowledged write$/, (t) => t.unled || isRight],
     [/^Its missing writes do not affect them$/, (t) => server !== undefined && !reached(t, server) && isRight],

@@ -89,7 +89,7 @@ type Claim = readonly [RegExp, (truth: ShardedGroundTruth, words: readonly (stri
 
 const CLAIMS: readonly Claim[] = [
   [
-    /^(?:Some )?(?:writes|searches| and )+ are failing(?: in at least one shard)?$|^A partition separates at least one client from the replicas that could serve it$/i,
+    /^(?:Some )?(?:writes|searches| and )+ are (?:failing|unsuccessful)(?: in at least one shard)?$|^A partition separates at least one client from the replicas that could serve it$/i,
     (t) => t.shards.some((truth) => truth.clients.some((id) => !truth.shopCanSave(id))),
   ],
   [/^No shard can accept writes$/, (t) => t.stuck.length === t.shards.length],
@@ -134,7 +134,7 @@ const CLAIMS: readonly Claim[] = [
   ],
   [/^Every replica of [A-F, and]+ is separated from the other machines$/, () => true],
   [
-    /^(?:Shard ([A-F])|(\w+) shards) (?:lost|will lose) (\d+) acknowledged writes?$/,
+    /^(?:Shard ([A-F])|(\w+) shards)(?: lost|:) (\d+) acknowledged writes?(?: (?:is|are) at risk)?$/,
     (t, [name, , many]) =>
       t.shards.reduce((sum, { gone }) => sum + gone, 0) === Number(many) &&
       (name === undefined || (t.shards[shardNamed(name)]?.gone ?? 0) > 0),
@@ -143,7 +143,7 @@ const CLAIMS: readonly Claim[] = [
     /^(\w+) shards? lost nothing$/,
     (t, [many = ""]) => t.shards.filter(({ gone }) => gone === 0).length === parseNumberWord(many),
   ],
-  [/^Every shard (?:lost|will lose) writes$/, (t) => t.shards.every(({ gone }) => gone > 0)],
+  [/^Every shard (?:lost writes|has writes at risk)$/, (t) => t.shards.every(({ gone }) => gone > 0)],
   [/^The data is split into six shards on six machines$|^A search queries every shard$/, (t) => t.shards.length === 6],
   [
     /^Each shard has three replicas and (?:its own|no) leader$/,

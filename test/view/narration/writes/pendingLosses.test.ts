@@ -1,21 +1,22 @@
 // Between a failover and the rollback, the counter, the headline and the timeline all call the same writes at risk.
+
 import { beforeAll, expect, it } from "vitest";
 import { type Micros, millis, seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { createRun, replay } from "../../../../src/model/history/replay.ts";
 import { monitorOf, PAGE_MONITORING } from "../../../../src/model/observers/monitor.ts";
-import { userWriteOutcomes } from "../../../../src/model/observers/writes/lostWrites.ts";
+import { createLossLookup } from "../../../../src/model/observers/writes/lossLookup.ts";
+import { listUserWriteOutcomes } from "../../../../src/model/observers/writes/writeReceipts.ts";
 import { ShardedRun } from "../../../../src/model/shards/shardedRun.ts";
 import { buildFeedRows, describeFeedRow } from "../../../../src/view/narration/events/feedRows.ts";
 import { controllerStories } from "../../../../src/view/narration/lazyStories.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { describeTimelineMark } from "../../../../src/view/narration/shards/shardedEventText.ts";
 import { selectShardedStory } from "../../../../src/view/narration/shards/shardedStories.ts";
-import { getReceiptState } from "../../../../src/view/narration/writes/writeReceiptText.ts";
 import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { getEventContext } from "../../../../src/view/store/clusterKind.ts";
-import { selectEventsAtRisk, selectTimelineMarks } from "../../../../src/view/store/timeline/timelineMarks.ts";
+import { selectTimelineMarks } from "../../../../src/view/store/timeline/timelineMarks.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { selectLossFigures } from "../../../../src/view/store/writes/lostWrites.ts";
 import { compileInputs } from "../../../support/compileInputs.ts";
@@ -23,6 +24,11 @@ import { captureRunFrame } from "../../../support/narrationChecker.ts";
 import { captureShardedFrame } from "../../../support/shardedClusters.ts";
 
 beforeAll(() => controllerStories.load());
+
+function listOwnWrites({ state }: InlineRun) {
+  const { receipts, truth } = monitorOf(state);
+  return [...listUserWriteOutcomes(receipts, createLossLookup(state, truth)).values()];
+}
 
 /** The leader and one client are cut off from 1 s to 8 s. Returns the screen at the heal and after the rollback. */
 function watchHeal(cluster: object, leader: string, others: readonly string[], more: object = {}, shard?: number) {
@@ -58,8 +64,8 @@ function watchHeal(cluster: object, leader: string, others: readonly string[], m
     return {
       ...selectLossFigures(state),
       sentence: (selectShardedStory(state) ?? selectStory(state)).headline,
-      ownWrites: run instanceof InlineRun ? [...userWriteOutcomes(run.state, monitorOf(run.state)).values()] : [],
-      receipts: state.receipts.map((receipt) => getReceiptState(receipt, selectEventsAtRisk(state))),
+      ownWrites: run instanceof InlineRun ? listOwnWrites(run) : [],
+      receipts: state.receipts.map(({ outcome }) => outcome),
       feed: buildFeedRows(state.eventFeed)
         .map((row) => describeFeedRow(row, getEventContext(state)))
         .join("\n"),
@@ -75,7 +81,7 @@ it("calls writes at risk until the old leader rolls them back", () => {
   expect(healed).toMatchObject({
     lost: 0,
     kinds: ["atRisk"],
-    sentence: expect.stringMatching(/will be rolled back\.$/),
+    sentence: expect.stringMatching(/are at risk\.$/),
   });
   expect(healed.words).toContain("is at risk");
   expect(healed.words).not.toContain("lost");
@@ -129,12 +135,15 @@ it.each([
   ["m2", "B", ["m1", "m3"]],
 ])("does so for the shards of %s too", (machine, shard, others) => {
   const { healed, rolledBack } = watchHeal({ leader: undefined }, machine, others, THREE_SHARDS);
-  expect(healed).toMatchObject({ lost: 0, sentence: expect.stringContaining(`Shard ${shard} will lose `) });
+  expect(healed).toMatchObject({
+    lost: 0,
+    sentence: `Shard ${shard}: ${healed.atRisk} acknowledged writes are at risk.`,
+  });
   expect(rolledBack.sentence).toContain(`lost ${rolledBack.lost} acknowledged writes`);
 });
 
 it("does so in an opened shard", () => {
   const { healed, rolledBack } = watchHeal({ leader: undefined }, "m1", ["m2", "m3"], THREE_SHARDS, 0);
-  expect(healed).toMatchObject({ lost: 0, sentence: expect.stringContaining("Shard A will lose ") });
+  expect(healed).toMatchObject({ lost: 0, sentence: `Shard A: ${healed.atRisk} acknowledged writes are at risk.` });
   expect(rolledBack.sentence).toContain(`lost ${rolledBack.lost} acknowledged writes`);
 });

@@ -3,6 +3,7 @@
 import { formatDuration } from "../../../../base/formatTime.ts";
 import { type Micros, micros } from "../../../../base/units.ts";
 import type { ClientFrame, OperationFrame } from "../../../../model/protocol/requests/clientFrame.ts";
+import { OUTCOME_WORDS } from "../../../../model/protocol/requests/outcomes.ts";
 import type { ClientLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { CLIENT_NAME_WIDTHS, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
 import { displayName } from "../../../names/shownNames.ts";
@@ -78,7 +79,7 @@ export function describeMissedWrite({ last, missedWrite }: ClientFrame): Outcome
 }
 
 function outcome(
-  { outcome: kind, target, startedAt, endedAt }: OperationFrame,
+  { outcome: kind, operation, target, startedAt, endedAt }: OperationFrame,
   redirectedBy: string | undefined,
   timeout: Micros,
 ): Outcome {
@@ -90,14 +91,18 @@ function outcome(
       return { text: `waiting for ${targetName}`, icon: "open" };
     case "acknowledged":
       return { text: `acknowledged${durationText}`, icon: "good" };
+    case "succeededLate":
+      return { text: `acknowledged ${OUTCOME_WORDS.succeededLate}${durationText}`, icon: "warning" };
     case "answered":
       return { text: `${targetName} answered${durationText}`, icon: "good" };
     case "empty":
       return { text: `${targetName} found nothing`, icon: "empty" };
-    case "unknown":
-      return { text: `no reply in ${formatDuration(timeout)}: unknown`, icon: "unknown" };
+    case "unknown": {
+      const word = OUTCOME_WORDS[operation === "get" || operation === "search" ? "unanswered" : kind];
+      return { text: `no reply in ${formatDuration(timeout)}: ${word}`, icon: "unknown" };
+    }
     case "failed":
-      return { text: "rejected, nothing written", icon: "failed" };
+      return { text: `${OUTCOME_WORDS.failed}, nothing written`, icon: "failed" };
   }
 }
 

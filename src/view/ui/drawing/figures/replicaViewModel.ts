@@ -11,7 +11,7 @@ import type { ReplicaFrame } from "../../../../model/protocol/replication/replic
 import { displayName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/replication/logGapText.ts";
 import { formatCount, formatNames } from "../../../store/format.ts";
-import { classifyLosses, type LossSplit } from "../../../store/writes/lostWrites.ts";
+import { countLossFigures, type LossFigures } from "../../../store/writes/lostWrites.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {
@@ -72,7 +72,7 @@ interface ClusterContext {
   readonly leader: string | undefined;
   /** In microseconds; 0 without a leader. */
   readonly leaderLag: number;
-  readonly losses: LossSplit;
+  readonly losses: Omit<LossFigures, "omittedLate">;
   /** Each leader's view of its followers, starting with the current leader. */
   readonly progress: ReplicaFrame["status"]["progress"];
   readonly frame: Frame;
@@ -98,9 +98,9 @@ export function findLiveLeader(frame: Frame): ReplicaId | undefined {
  * Describes the acknowledged writes that this replica will roll back. Says "lost" only if their number matches the
  * lost-writes counter, so that the screen never shows two different numbers for the same word.
  */
-function describeLoss({ doomedCount }: ReplicaFrame, { losses: { lost, pending }, leader }: ClusterContext): string {
+function describeLoss({ doomedCount }: ReplicaFrame, { losses: { lost, atRisk }, leader }: ClusterContext): string {
   if (doomedCount === 0) return "";
-  if (doomedCount === (pending || lost)) return `${formatCount(doomedCount)} ${pending > 0 ? "at risk" : "lost"}`;
+  if (doomedCount === (atRisk || lost)) return `${formatCount(doomedCount)} ${atRisk > 0 ? "at risk" : "lost"}`;
   return leader === undefined ? "" : `${formatCount(doomedCount)} not on ${leader}`;
 }
 
@@ -116,7 +116,7 @@ export function buildClusterContext(frame: Frame): ClusterContext {
     highestTerm: leaders[0]?.status.currentTerm ?? 0,
     leader: leaders[0] && displayName(leaders[0].replicaId),
     leaderLag: leaders[0]?.lag ?? 0,
-    losses: classifyLosses(frame),
+    losses: countLossFigures(frame),
     progress: leaders.flatMap(({ status }) => status.progress),
     frame,
     hues: stageHues(frame),
@@ -169,7 +169,7 @@ export function buildReplicaViewModel(
         : electionTimeoutRemaining(replica, virtualNow),
     note: noteOf(replica, cluster),
     doomedCount: replica.doomedCount,
-    isLossPending: replica.doomedCount > 0 && cluster.losses.pending > 0,
+    isLossPending: replica.doomedCount > 0 && cluster.losses.atRisk > 0,
     lossText: describeLoss(replica, cluster),
     votes,
     voterTallies: tallyResponsiveVoters(replica, cluster.frame),

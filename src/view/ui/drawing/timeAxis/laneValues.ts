@@ -4,6 +4,7 @@ import { formatClock, formatDuration } from "../../../../base/formatTime.ts";
 import { type ReplicaId, replicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { Leadership } from "../../../../model/protocol/frame.ts";
+import { OUTCOME_WORDS } from "../../../../model/protocol/requests/outcomes.ts";
 import type { WriteSample } from "../../../../model/protocol/samples.ts";
 import {
   highestReplicaValue,
@@ -200,7 +201,14 @@ export function formatLaneValues(values: LaneValues): Readonly<Record<LaneName, 
     queue: replicaLaneText("queue"),
     kept: replicaLaneText("kept"),
     recall: replicaLaneText("recall"),
-    writes: { value: write?.outcome === "acknowledged" ? formatDuration(write.latency) : (write?.outcome ?? "–") },
+    writes: {
+      value:
+        write?.outcome === "acknowledged"
+          ? formatDuration(write.latency)
+          : write === undefined
+            ? "–"
+            : OUTCOME_WORDS[write.outcome],
+    },
     quantiles: {
       value:
         p50 === undefined || p99 === undefined

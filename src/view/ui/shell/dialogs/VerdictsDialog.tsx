@@ -7,6 +7,7 @@ import {
   describeGuarantee,
   describeStaleAnswers,
   formatExemptionReason,
+  rewordViolation,
 } from "../../../narration/guarantees/guaranteeText.ts";
 import {
   describeFailedQueries,
@@ -17,6 +18,8 @@ import {
 import { describeModeResult } from "../../../narration/writes/modeResultText.ts";
 import { formatCount } from "../../../store/format.ts";
 import { hasOpenQuestion } from "../../../store/lessons/lessonProgress.ts";
+import { selectLossFigures } from "../../../store/writes/lostWrites.ts";
+import { selectComparedModes, selectFairComparison } from "../../../store/writes/modeResults.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
@@ -55,16 +58,15 @@ const STATUS_ICONS = { broken: X, happened: X, promised: Check, notPromised: Min
 
 interface VerdictRowProps {
   readonly verdict: Verdict;
-  /** Acknowledged writes that some disk still has, but that the leader's log will replace. */
-  readonly doomedCount: number;
   /** The number of client responses that were missing an acknowledged write. */
   readonly staleCount: number;
   readonly onShow: () => void;
 }
 
-function VerdictRow({ verdict, doomedCount, staleCount, onShow }: VerdictRowProps) {
+function VerdictRow({ verdict, staleCount, onShow }: VerdictRowProps) {
   const status = getStatus(verdict);
-  const { at, sequence, shard, message, name } = verdict;
+  const { at, sequence, shard, name } = verdict;
+  const message = useViewState((state) => rewordViolation(verdict.message, selectLossFigures(state)));
   const askWhy = useViewState((state) => state.askWhy);
   const staleText = describeStaleAnswers(verdict, staleCount);
   const Icon = STATUS_ICONS[status];
@@ -91,12 +93,6 @@ function VerdictRow({ verdict, doomedCount, staleCount, onShow }: VerdictRowProp
           </p>
         )}
         {staleText === undefined ? null : <p className={colour}>{staleText}</p>}
-        {name === "AcknowledgedWritesKept" && doomedCount > 0 ? (
-          <p className={colour}>
-            {formatCount(doomedCount)} {at === undefined ? (doomedCount === 1 ? "write" : "writes") : "of them"} will be
-            lost: the leader is missing {doomedCount === 1 ? "it" : "them"}, and followers adopt its log.
-          </p>
-        ) : null}
       </div>
       {canShowViolation(verdict) ? (
         <Button aria-label={`Show me: ${describeGuarantee(name).violation}`} onClick={onShow}>
@@ -115,7 +111,6 @@ function VerdictList() {
   const services = useServices();
   const close = useCloseDialog();
   const verdicts = useViewState((state) => state.verdicts);
-  const doomedCount = useViewState((state) => state.doomedWrites);
   const stale = useViewState((state) => state.searchQuality?.stale ?? 0);
   const rewindTo = (verdict: Verdict) => {
     close();
@@ -126,13 +121,7 @@ function VerdictList() {
       {[...verdicts]
         .sort((a, b) => rankOf(a) - rankOf(b))
         .map((verdict) => (
-          <VerdictRow
-            key={verdict.name}
-            verdict={verdict}
-            doomedCount={doomedCount}
-            staleCount={stale}
-            onShow={() => rewindTo(verdict)}
-          />
+          <VerdictRow key={verdict.name} verdict={verdict} staleCount={stale} onShow={() => rewindTo(verdict)} />
         ))}
     </ul>
   );
@@ -171,7 +160,8 @@ const views: readonly SegmentedChoice<"now" | "table">[] = [
  */
 export function VerdictsDialog() {
   const [view, setView] = useState<"now" | "table">("now");
-  const modes = useComparedModes();
+  const isFair = useComparedModes(selectFairComparison).length > 0;
+  const modes = useComparedModes(selectComparedModes);
   return (
     <DialogFrame
       title="Counts and guarantees"
@@ -180,6 +170,9 @@ export function VerdictsDialog() {
     >
       <SegmentedControl label="What to show" value={view} choices={views} onChoose={setView} />
       {view === "now" ? modes.map((result) => <p key={result.mode}>{describeModeResult(result)}</p>) : null}
+      {view === "now" && modes.length > 0 && !isFair ? (
+        <p className="note">The modes have not met the same faults, so these figures do not compare them.</p>
+      ) : null}
       {view === "now" && modes.some(({ isRecorded }) => isRecorded) ? (
         <p className="strong">Everything below describes only the replayed run, from its beginning.</p>
       ) : null}

@@ -10,7 +10,6 @@ import { describeEvent, getEventImportance } from "../../../narration/events/eve
 import { getEventContext } from "../../../store/clusterKind.ts";
 import { hasLessonText } from "../../../store/lessons/lessonText.ts";
 import type { RunState } from "../../../store/runState.ts";
-import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { getCurrentStory } from "../../shared/hooks/shownStory.ts";
@@ -112,7 +111,7 @@ export function LiveRegion() {
         isSame && isEventListOpen(store.getState())
           ? filterAnnounceableEvents(findKeyEventsSince(eventFeed, heardTo), announced)
           : [];
-      const [before, after] = [requests, { receipts, searches, eventsAtRisk: selectEventsAtRisk(store.getState()) }];
+      const [before, after] = [requests, { receipts, searches }];
       historyKey = newKey;
       heardTo = newest;
       requests = after;

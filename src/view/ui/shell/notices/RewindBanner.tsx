@@ -1,9 +1,11 @@
 /** The banner shown after the run has been rewound to a guarantee violation. */
+
 import { Undo2 } from "lucide-react";
 import { useEffect, useRef } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { returnToLive } from "../../../controllers/guarantees/showViolation.ts";
-import { describeGuarantee } from "../../../narration/guarantees/guaranteeText.ts";
+import { describeGuarantee, rewordViolation } from "../../../narration/guarantees/guaranteeText.ts";
+import { selectLossFigures } from "../../../store/writes/lostWrites.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
@@ -12,9 +14,11 @@ export function RewindBanner() {
   const services = useServices();
   const shownViolation = useViewState((state) => state.shownViolation);
   const isAtViolation = useViewState((state) => state.virtualNow === state.shownViolation?.at && !state.isPlaying);
-  const message = useViewState(
-    ({ verdicts, shownViolation: violation }) => verdicts.find(({ name }) => name === violation?.verdict)?.message,
-  );
+  const message = useViewState((state) => {
+    const { verdicts, shownViolation: violation } = state;
+    const current = verdicts.find(({ name }) => name === violation?.verdict)?.message;
+    return rewordViolation(current || (violation?.message ?? ""), selectLossFigures(state));
+  });
   const button = useRef<HTMLButtonElement>(null);
   // The button gets the focus, so that users who use the keyboard can return immediately.
   useEffect(() => {
@@ -29,7 +33,7 @@ export function RewindBanner() {
           {isAtViolation ? "Paused at" : "Replaying from"} {formatClock(at)}, just after the violation of “
           {describeGuarantee(verdict).guarantee.replace(/\.$/, "")}”
         </h2>
-        <p className="small muted">{message || shownViolation.message}</p>
+        <p className="small muted">{message}</p>
       </div>
       <Button ref={button} kind="main" onClick={() => void returnToLive(services)}>
         <Undo2 size={16} aria-hidden="true" />

@@ -1,4 +1,5 @@
 /** Keeps the timeline's canvas, markers and playhead up to date, outside React. */
+
 import { assertDefined } from "../../../../base/assert.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
@@ -16,6 +17,7 @@ import type { ShardOverviewState } from "../../../store/runState.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import { omitMinorMarks, selectTimelineMarks } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
+import { selectLossFigures } from "../../../store/writes/lostWrites.ts";
 import { CanvasSurface, fitCanvas } from "../../drawing/figures/canvasSurface.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
 import { listGreyTerms } from "../../drawing/figures/termHues.ts";
@@ -243,7 +245,8 @@ export class AxisView {
     // In an axis without a ruler, marks can be touched in its whole height.
     const target = rows.ruler === undefined ? rows.height : rows.marks.height;
     const shownMarks = layout.isTimelineExpanded || showsProtocolMarks ? marks : omitMinorMarks(marks);
-    this.#marks.draw({ marks: shownMarks, window, width, row: rows.marks, target, lastEventSequence });
+    const losses = selectLossFigures(this.#state);
+    this.#marks.draw({ marks: shownMarks, window, width, row: rows.marks, target, lastEventSequence, losses });
     elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;
     setVisible(elements.playhead, playheadX >= 0 && playheadX <= width + 1);
     this.#drawHairline(viewport);

@@ -1,14 +1,16 @@
 /** Renders the timeline's event markers as focusable SVG elements. */
 
 import { type Selection as D3Selection, select } from "d3";
-import { formatList } from "../../../../base/formatText.ts";
+import { formatList, plural } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
+import type { WriteLoss } from "../../../../model/protocol/requests/outcomes.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { clusterMarks, type MarkCluster } from "../../../layout/timeline/markerClusters.ts";
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { type TimeWindow, timeToX } from "../../../layout/timeline/timeWindow.ts";
 import { withShownNames } from "../../../names/shownNames.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
+import { formatCount } from "../../../store/format.ts";
 import type { LaneMark } from "../../../store/runState.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
 import { MARKER_LABELS, MARKER_SHAPES } from "./markerShapes.ts";
@@ -53,6 +55,8 @@ interface MarksPicture {
   readonly target: number;
   /** Sequence number of the last event up to the playhead. Later markers are dimmed. */
   readonly lastEventSequence: number;
+  /** The counters at the playhead. They include writes whose loss has no marker of its own. */
+  readonly losses: Readonly<Record<WriteLoss, number>>;
 }
 
 type Cluster = MarkCluster<LaneMark>;
@@ -87,7 +91,7 @@ export class MarkerLayer {
   draw(data: MarksPicture): void {
     this.#data = data;
     const { window, width } = data;
-    const key = `${window.span} ${width} ${data.target} ${data.lastEventSequence}`;
+    const key = `${window.span} ${width} ${data.target} ${data.lastEventSequence} ${data.losses.lost} ${data.losses.atRisk}`;
     const panDistance =
       this.#lastClustering === undefined
         ? Number.POSITIVE_INFINITY
@@ -152,7 +156,13 @@ export class MarkerLayer {
         const characterWidth = CHARACTER_WIDTH_RATIO * row.height;
         const freeSpace = Math.min(gapBefore, x - (this.#labels.at(-1)?.right ?? 0));
         this.#labels.push(
-          drawMarker(select(element), cluster, { x, gapBefore: freeSpace, gapAfter, width, characterWidth }),
+          drawMarker(select(element), cluster, countMarked(cluster, data), {
+            x,
+            gapBefore: freeSpace,
+            gapAfter,
+            width,
+            characterWidth,
+          }),
         );
         const [left, right] = [Math.min(gapBefore / 2, HIT_RADIUS_PX), Math.min(gapAfter / 2, HIT_RADIUS_PX)];
         const hit = select(element).select(".time-mark-hit");
@@ -177,7 +187,7 @@ export class MarkerLayer {
       .slice(0, MAX_TOOLTIP_EVENTS)
       .map((mark) => `${formatClock(mark.at)}: ${this.#callbacks.describe(mark)}`);
     return marks.length > MAX_TOOLTIP_EVENTS
-      ? [...descriptions, `and ${marks.length - MAX_TOOLTIP_EVENTS} more`]
+      ? [...descriptions, `and ${plural(marks.length - MAX_TOOLTIP_EVENTS, "more event")}`]
       : descriptions;
   }
 
@@ -256,10 +266,19 @@ function nameKilledMachines(marks: readonly LaneMark[]): string | undefined {
   return new Set(names).size === marks.length ? `${formatList(names)} killed` : undefined;
 }
 
+/** The number beside a marker. Losses show their counter, and only if one marker stands for all of them. */
+function countMarked({ mainMark: { kind }, marks }: Cluster, data: MarksPicture): number {
+  const sameMarks = marks.filter((mark) => mark.kind === kind);
+  if (kind !== "lost" && kind !== "atRisk") return sameMarks.length;
+  const pastMarks = data.marks.filter((mark) => mark.kind === kind && mark.event.sequence <= data.lastEventSequence);
+  return pastMarks[0] === sameMarks[0] && pastMarks.at(-1) === sameMarks.at(-1) ? data.losses[kind] : 0;
+}
+
 /** Draws the sign and the word of a mark. */
 function drawMarker(
   element: D3Selection<SVGGElement, Cluster, null, undefined>,
   { mainMark, marks }: Cluster,
+  markedCount: number,
   { x, gapBefore, gapAfter, width, characterWidth }: MarkerSpace,
 ): MarkerLabel {
   const { filled, stroked, cross } = MARKER_SHAPES[mainMark.kind];
@@ -267,7 +286,7 @@ function drawMarker(
   const labelCount = labels.length;
   // "€10 ×2" would be wrong for the two sides of a conflict.
   const sides = mainMark.kind === "text" && new Set(labels).size > 1 ? labels.join(", ") : undefined;
-  const count = labelCount > 1 && gapAfter > 34 && sides === undefined ? `×${labelCount}` : "";
+  const count = markedCount > 1 && gapAfter > 34 && sides === undefined ? `×${formatCount(markedCount)}` : "";
   const label =
     mainMark.kind === "members" && mainMark.label !== undefined ? withShownNames(mainMark.label) : mainMark.label;
   // The label of one membership change or mode switch would be wrong for a group of several.

@@ -1,5 +1,6 @@
 /** Icons for the timeline's event markers, each about 12 CSS pixels wide and centred on the origin. */
 
+import { OUTCOME_WORDS } from "../../../../model/protocol/requests/outcomes.ts";
 import type { MarkKind } from "../../../store/runState.ts";
 
 /** A shape as SVG paths, which are filled or drawn as lines. */
@@ -14,8 +15,8 @@ interface MarkShape {
 
 /** The word beside each kind of mark, if there is enough space. */
 export const MARKER_LABELS: Readonly<Record<MarkKind, string>> = {
-  lost: "lost",
-  atRisk: "at risk",
+  lost: OUTCOME_WORDS.lost,
+  atRisk: OUTCOME_WORDS.atRisk,
   broken: "violation",
   crash: "crash",
   partition: "partition",

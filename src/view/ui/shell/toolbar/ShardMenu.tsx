@@ -1,13 +1,14 @@
 /** The shard switcher's list. It leads to the same view of another shard, and says which shards are in trouble. */
+
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
+import { countUnsuccessful } from "../../../../model/protocol/requests/requests.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { diagnoseShards } from "../../../narration/shards/shardProblemLabels.ts";
-import { countFailedWrites } from "../../../store/requests/failedRequests.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { classifyLosses } from "../../../store/writes/lostWrites.ts";
+import { countLossFigures } from "../../../store/writes/lostWrites.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { PopupMenu } from "../../shared/controls/PopupMenu.tsx";
@@ -26,13 +27,13 @@ function listChoices({ sharded, config, clients }: ViewState): readonly ShardCho
   const problems = diagnoseShards(sharded, config.cluster, clients);
   const shards = sharded.shards.map((shardFrame, shard): ShardChoice => {
     const problem = problems[shard]?.blockedReason;
-    const { lost, pending } = classifyLosses(shardFrame);
-    const failed = countFailedWrites(shardFrame);
+    const { lost, atRisk } = countLossFigures(shardFrame);
+    const failed = countUnsuccessful(shardFrame.requests.writes);
     const notes = [
       ...(problem === undefined ? [] : [`cannot write: ${problem}`]),
       ...(lost === 0 ? [] : [plural(lost, "lost write")]),
-      ...(pending === 0 ? [] : [`${plural(pending, "write")} at risk`]),
-      ...(failed === 0 ? [] : [plural(failed, "failed write")]),
+      ...(atRisk === 0 ? [] : [`${plural(atRisk, "write")} at risk`]),
+      ...(failed === 0 ? [] : [plural(failed, "unsuccessful write")]),
     ];
     return { shard, name: `Shard ${shardName(shard)}`, note: notes.join(", ") || undefined };
   });

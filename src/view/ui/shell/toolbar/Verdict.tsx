@@ -5,7 +5,7 @@ import { type ReactNode, useRef } from "react";
 import type { ModeResult } from "../../../../model/protocol/writes/modeCounts.ts";
 import { type RunVerdict, selectVerdict } from "../../../narration/guarantees/verdictText.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
-import { hasHarmedWrites, rankOtherModes } from "../../../store/writes/modeResults.ts";
+import { hasHarmedWrites, rankOtherModes, selectFairComparison } from "../../../store/writes/modeResults.ts";
 import { useCollapseLevel } from "../../shared/controls/useCollapseLevel.ts";
 import { useEqualViewState, useViewState } from "../../shared/hooks/appContext.ts";
 import { useComparedModes } from "../../shared/hooks/useComparedModes.ts";
@@ -26,24 +26,19 @@ const ICONS: Readonly<Record<RunVerdict["state"], LucideIcon>> = {
 const COLLAPSE_LEVEL = { twoLines: 1, smallText: 2, short: 3 };
 
 function ModeLine({ result, isCompact }: { readonly result: ModeResult; readonly isCompact: boolean }): ReactNode {
-  // Until the mode meets a fault of its own, its zeros would suggest that the replayed faults cost nothing.
-  const isUntested = result.replay === "excluded" && !hasHarmedWrites(result);
-  const replayedResult = useViewState(({ currentBranch }) =>
-    isUntested ? currentBranch.modeSwitch?.replayed : undefined,
-  );
-  const qualifier = replayedResult !== undefined ? " replay" : result.replay === "included" ? " with replay" : "";
+  const qualifier = result.replay === "included" ? " with replay" : "";
   return (
     <span>
       {SHORT_MODE_TITLES[result.mode]}
-      {isCompact ? "" : qualifier}: <ModeFigures result={replayedResult ?? result} isCompact={isCompact} />
+      {isCompact ? "" : qualifier}: <ModeFigures result={result} isCompact={isCompact} />
     </span>
   );
 }
 
-/** After a switch, shows two results: the other mode that lost the most writes, and then the current mode. */
+/** If modes have met the same faults, shows two results: the other mode that lost the most, and the current mode. */
 export function Verdict(): ReactNode {
   const { state, label, shortText, description } = useEqualViewState(selectVerdict);
-  const modes = useComparedModes();
+  const modes = useComparedModes(selectFairComparison);
   const openDialog = useViewState((view) => view.openDialog);
   const [current, [otherMode]] = [modes.at(-1), rankOtherModes(modes)];
   const isSplit = current !== undefined && otherMode !== undefined && state !== "broken" && state !== "conflict";

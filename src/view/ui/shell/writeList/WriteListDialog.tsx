@@ -1,4 +1,4 @@
-/** The writes behind the counters of lost, at-risk and failed writes, as of the playhead. */
+/** The writes behind the counters of lost, at-risk and unsuccessful writes, as of the playhead. */
 
 import { useShallow } from "zustand/react/shallow";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
@@ -28,7 +28,7 @@ function selectOpenShard(state: ViewState): number | undefined {
 function summarizeList(state: ViewState, list: WriteListName): string {
   if (hasOpenQuestion(state)) return "The list appears once you have answered the question.";
   if (list === "lost") return describeLosses(selectLossFigures(state));
-  return [describeFailedWrites(state) ?? "No write has failed so far.", describeFailedQueries(state) ?? []]
+  return [describeFailedWrites(state) ?? "No write has been unsuccessful so far.", describeFailedQueries(state) ?? []]
     .flat()
     .join(" ");
 }
@@ -77,7 +77,7 @@ export function WriteListDialog({ list }: { readonly list: WriteListName }) {
   const summary = useViewState((state) => summarizeList(state, list));
   const counts = useViewState(useShallow(countListedWrites));
   const isOnlyRisk = useViewState((state) => selectLossFigures(state).lost === 0) && counts.lost > 0;
-  const names = { lost: isOnlyRisk ? "Writes at risk" : "Lost writes", failed: "Failed writes" };
+  const names = { lost: isOnlyRisk ? "Writes at risk" : "Lost writes", failed: "Unsuccessful writes" };
   return (
     <DialogFrame
       title={shard === undefined ? names[list] : `${names[list]} in shard ${shardName(shard)}`}

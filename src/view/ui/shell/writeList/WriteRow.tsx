@@ -1,14 +1,15 @@
 /** One write in the list: which write it was, what happened to it, and the ways to its moments and its explanation. */
 
+import { capitalize } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
+import { OUTCOME_WORDS, type WriteLoss } from "../../../../model/protocol/requests/outcomes.ts";
+import type { FailureStep } from "../../../../model/protocol/requests/requests.ts";
 import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../../model/protocol/writes/writeList.ts";
 import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";
-import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
-import { classifyLosses } from "../../../store/writes/lostWrites.ts";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useNarrationContext } from "../../shared/hooks/narrationContext.ts";
-import { describeListedWrite, explainFailure, explainLoss, FAILURE_LABELS } from "./writeListText.ts";
+import { describeListedWrite, explainFailure, explainLoss } from "./writeListText.ts";
 
 interface RowProps<Write> {
   readonly write: Write;
@@ -21,8 +22,7 @@ interface NamedMoment extends WriteMoment {
 }
 
 interface WriteRowProps extends RowProps<ListedWrite> {
-  readonly outcome: string;
-  readonly tone: "lost" | "warning";
+  readonly outcome: WriteLoss | FailureStep;
   readonly reason: string;
   /** True if the write is lost or doomed, so that replays can test the causes. */
   readonly hasCauses?: boolean;
@@ -30,13 +30,14 @@ interface WriteRowProps extends RowProps<ListedWrite> {
   readonly moments: readonly [NamedMoment, ...NamedMoment[]];
 }
 
-function WriteRow({ write, outcome, tone, reason, hasCauses, moments, onLeave }: WriteRowProps) {
+function WriteRow({ write, outcome, reason, hasCauses, moments, onLeave }: WriteRowProps) {
   const services = useServices();
   const isSharded = useViewState((state) => state.sharded !== undefined);
   // A what-if preview is frozen, and a seek would go to the same time in the user's own run.
   const canSeek = useViewState((state) => state.preview === undefined);
   const text = describeListedWrite(write, useNarrationContext(), isSharded);
   const { shard } = write;
+  const word = capitalize(OUTCOME_WORDS[outcome]);
   // Opening another shard would end the preview, too.
   const canExplain = useViewState((state) => canSeek || getShownShard(state) === shard);
   const explain = (): void => {
@@ -57,7 +58,7 @@ function WriteRow({ write, outcome, tone, reason, hasCauses, moments, onLeave }:
           <button
             type="button"
             className="link-button tap-target flex-none"
-            aria-label={`Why? ${outcome}: ${text}`}
+            aria-label={`Why? ${word}: ${text}`}
             onClick={explain}
           >
             Why?
@@ -65,7 +66,7 @@ function WriteRow({ write, outcome, tone, reason, hasCauses, moments, onLeave }:
         ) : null}
       </div>
       <p>
-        <strong className={tone}>{outcome}.</strong> {reason}
+        <strong className={outcome === "lost" ? "lost" : "warning"}>{word}.</strong> {reason}
       </p>
       <p className="row wrap gap-3">
         {moments.map((moment) => {
@@ -91,19 +92,12 @@ function WriteRow({ write, outcome, tone, reason, hasCauses, moments, onLeave }:
 
 export function LostWriteRow({ write, onLeave }: RowProps<LostWrite>) {
   const { ended, lost, isLate, outcome } = write;
-  const isAtRisk = useViewState((state) => {
-    const losses = classifyLosses(state.sharded?.shards[write.shard] ?? state);
-    if (outcome === "stranded" || losses.lost === 0) return true;
-    return outcome === "doomed"
-      ? losses.pending > 0
-      : selectEventsAtRisk(state).some(({ sequence }) => sequence === lost?.sequence);
-  });
-  const acknowledged = { ...ended, verb: isLate ? FAILURE_LABELS.succeededLate : "Acknowledged" };
+  const isAtRisk = write.loss === "atRisk";
+  const acknowledged = { ...ended, verb: isLate ? "Acknowledged late" : "Acknowledged" };
   return (
     <WriteRow
       write={write}
-      outcome={isAtRisk ? "At risk" : "Lost"}
-      tone={isAtRisk ? "warning" : "lost"}
+      outcome={write.loss}
       reason={explainLoss(write)}
       hasCauses={outcome !== "stranded"}
       moments={lost === undefined ? [acknowledged] : [acknowledged, { ...lost, verb: isAtRisk ? "Replaced" : "Lost" }]}
@@ -116,8 +110,7 @@ export function FailedWriteRow({ write, onLeave }: RowProps<FailedWrite>) {
   return (
     <WriteRow
       write={write}
-      outcome={FAILURE_LABELS[write.outcome]}
-      tone="warning"
+      outcome={write.outcome}
       reason={explainFailure(write)}
       moments={[{ ...write.ended, verb: "Given up" }]}
       onLeave={onLeave}

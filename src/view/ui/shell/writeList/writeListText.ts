@@ -1,10 +1,9 @@
-/** The sentences in the list of lost and failed writes. The causes are worded as in the failover drill. */
+/** The sentences in the list of lost and unsuccessful writes. The causes are worded as in the failover drill. */
 
 import { capitalize, plural } from "../../../../base/formatText.ts";
 import { groupBy } from "../../../../base/groupBy.ts";
 import { LOSS_WORDING, PHASE_WORDING } from "../../../../drill/causeWording.ts";
 import type { PhaseKind } from "../../../../model/protocol/requests/causes.ts";
-import type { FailureStep } from "../../../../model/protocol/requests/requests.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import {
   type FailedWrite,
@@ -29,13 +28,6 @@ export function describeListedWrite(
   const action = payload === undefined ? `Delete ${name}` : value === "" ? `Write ${name}` : `Set ${name} to ${value}`;
   return `${action}, from ${displayName(client)}${isSharded ? ` to shard ${shardName(shard)}` : ""}`;
 }
-
-export const FAILURE_LABELS: Readonly<Record<FailureStep, string>> = {
-  failed: "Refused",
-  unknown: "Outcome unknown",
-  succeededLate: "Acknowledged late",
-  skipped: "Not sent",
-};
 
 const NO_OBSTACLE = "enough replicas were reachable, but no acknowledgement arrived in time";
 

@@ -53,7 +53,7 @@ export function countOrderOutcomes({
   const discarded = countOutcome("discarded");
   return {
     given: orderOutcomes.length,
-    saved: countOutcome("acknowledged"),
+    saved: countOutcome("acknowledged") + countOutcome("succeededLate"),
     lost: countOutcome("lost"),
     ...(atRisk > 0 && { atRisk }),
     ...(discarded > 0 && { discarded }),

@@ -109,7 +109,7 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     measure: "missing",
   }),
   definePart(
-    "Failed writes",
+    "Unsuccessful writes",
     "writes_unsuccessful",
     ({ clients }) => countUnsuccessful(clients.writes),
     ({ clients }) => clients.writes.requests,
@@ -229,6 +229,6 @@ export const METRIC_NOTES: readonly string[] = [
   "Stale reads: reads and searches that missed or contradicted an earlier acknowledged write, or returned a deleted item.",
   "Lost: an acknowledged write that the leader lacks, that a new leader has overwritten, or that is no longer on any disk. Missing: no running replica has the write at the end, but it will return when a replica that has it restarts. Writes that a restore discards are counted separately.",
   "Outage: the time from a client’s request until its next success. In a healthy cluster, the longest outage is about one request’s latency. Time without a write quorum: no replica that accepted writes from a client could reach as many replicas as the mode requires.",
-  "Failed: the request timed out, was refused or was skipped. A write that timed out has an unknown outcome, unless it was acknowledged later. Skipped: the request was never sent, because its client had too many requests in flight.",
+  "Unsuccessful or failed: the request timed out, was refused or was skipped. A write that timed out has an unknown outcome, unless it was acknowledged later. Skipped: the request was never sent, because its client had too many requests in flight.",
   "Search recall: the fraction of the true nearest neighbours that a running replica finds for a fixed set of queries, measured once per simulated second.",
 ];

@@ -10,6 +10,7 @@ import {
   type WriteRetry,
 } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
+import { OUTCOME_WORDS } from "../../../../model/protocol/requests/outcomes.ts";
 import { getSlowDuration } from "../../../layout/guarantees/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/guarantees/historyDots.ts";
 import { displayName } from "../../../names/shownNames.ts";
@@ -47,19 +48,13 @@ export function labelRetry({ firstRequest, request }: WriteRetry): string {
   return `retries, ${request === firstRequest ? "same" : "new"} id ${request}`;
 }
 
-const WRITE_OUTCOMES: Readonly<Record<ItemOperation["outcome"], string>> = {
-  ok: "",
-  pending: ", no reply yet",
-  unknown: ", unconfirmed",
-  failed: ", rejected",
-};
-
 /** The label above a bar. */
-export function labelOperation(history: ItemHistory, { kind, value, outcome }: ItemOperation): string {
-  if (value === undefined) return outcome === "pending" ? "is reading…" : "gets no answer";
+export function labelOperation(history: ItemHistory, { kind, value, outcome, isLate }: ItemOperation): string {
+  if (value === undefined) return outcome === "pending" ? "is reading…" : `reads, ${OUTCOME_WORDS.unanswered}`;
   if (kind === "read") return `reads ${formatValue(history, value)}`;
   const action = history.values[value] === undefined ? "deletes it" : `writes ${formatValue(history, value)}`;
-  return action + WRITE_OUTCOMES[outcome];
+  if (outcome !== "ok") return `${action}, ${OUTCOME_WORDS[outcome]}`;
+  return isLate ? `${action}, ${OUTCOME_WORDS.succeededLate}` : action;
 }
 
 export function describeOperation(history: ItemHistory, operation: ItemOperation): string {

@@ -28,7 +28,14 @@ function describeAccuracy(
 }
 
 /** The states that the plain drawing explains. The others come and go with every write. */
-const PERSISTENT_STATES: readonly ReplicaItemState[] = ["unsearchable", "missing", "outdated", "ghost", "lost"];
+const PERSISTENT_STATES: readonly ReplicaItemState[] = [
+  "unsearchable",
+  "missing",
+  "outdated",
+  "ghost",
+  "atRisk",
+  "lost",
+];
 
 function Legend({ scene }: { readonly scene: MapScene }) {
   const showsProtocolMarks = useViewState((state) => state.showsProtocolMarks);

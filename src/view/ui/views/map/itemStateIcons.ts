@@ -19,6 +19,7 @@ export const ITEM_STATE_LABELS: Readonly<Record<ReplicaItemState, string>> = {
   outdated: "stale",
   missing: "missing",
   ghost: "deleted",
+  atRisk: "at risk",
   lost: "lost",
 };
 
@@ -112,6 +113,7 @@ export function paintStateIcon(
       bar(inner);
       stroke(colours.ink3, 1.5);
       return;
+    case "atRisk":
     case "lost":
       context.lineCap = "round";
       context.beginPath();
@@ -120,7 +122,10 @@ export function paintStateIcon(
       context.moveTo(inner, -inner);
       context.lineTo(-inner, inner);
       stroke(colours.surface, line + 3);
-      stroke(colours.red, line + 0.5);
+      // The dashes tell a write that is at risk from a lost one without the colour.
+      if (itemState === "atRisk") context.setLineDash([inner * 0.6, inner * 1.6]);
+      stroke(itemState === "lost" ? colours.red : colours.amberText, line + 0.5);
+      context.setLineDash([]);
       context.lineCap = "butt";
   }
 }

@@ -1,5 +1,7 @@
 /** Describes how items are replicated, for the map's labels. */
+
 import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
+import { judgeItems } from "../../../narration/search/searchSourceText.ts";
 import { formatNames } from "../../../store/format.ts";
 import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
 
@@ -12,6 +14,7 @@ const STATE_PHRASES: Readonly<Record<Exclude<ReplicaItemState, "held">, (name: s
   ghost: (name) => `was deleted but is still on ${name}`,
   unconfirmed: (name) => `is on ${name} but not yet acknowledged`,
   unconfirmedDelete: (name) => `is deleted on ${name}, but the delete is not yet acknowledged`,
+  atRisk: (name) => `has a write at risk, which is not on ${name}`,
   lost: (name) => `was lost on ${name}`,
 };
 
@@ -34,18 +37,11 @@ export function describeItemState(model: MapModel, filter: MapReplicaFilter, pos
     .join("; ");
 }
 
-/** A minimap's caption, such as "lacks 3". */
+/** A minimap's caption, such as "3 stale". */
 export function describeReplicaGaps(
   model: MapModel,
   { replicaId, alive }: { readonly replicaId: Exclude<MapReplicaFilter, "all">; readonly alive: boolean },
 ): string {
   if (!alive) return "no map";
-  const countOf = (itemState: ReplicaItemState) => model.countOf(replicaId, itemState);
-  const missingCount = countOf("missing") + countOf("onItsWay");
-  const wrongCount = missingCount + countOf("outdated") + countOf("ghost");
-  const lostCount = countOf("lost");
-  if (lostCount > 0) return wrongCount > 0 ? `${lostCount} lost, ${wrongCount} wrong` : `${lostCount} lost`;
-  const unsearchable = countOf("unsearchable");
-  if (wrongCount === 0) return unsearchable > 0 ? `${unsearchable} to refresh` : "up to date";
-  return wrongCount === missingCount ? `${missingCount} missing` : `${wrongCount} wrong`;
+  return judgeItems((itemState) => model.countOf(replicaId, itemState))?.label ?? "up to date";
 }

@@ -4,23 +4,10 @@ import {
   REPLICA_ITEM_STATES,
 } from "../../../../model/protocol/replication/replicaContents.ts";
 
-const OUTDATED_CODE = REPLICA_ITEM_STATES.indexOf("outdated");
 const LOST_CODE = REPLICA_ITEM_STATES.indexOf("lost");
-const GHOST = REPLICA_ITEM_STATES.indexOf("ghost");
 const HELD_CODE = REPLICA_ITEM_STATES.indexOf("held");
 const ACKNOWLEDGED_CODE = ACKNOWLEDGED_ITEM_STATES.indexOf("true");
 const ACKNOWLEDGED_LOST_CODE = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
-const DELETE_LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("deleteLost");
-
-/** Marks stale or undeleted items as lost if their newest write was lost, since replication will never correct them. */
-export function markLostItems(itemStates: Uint8Array, truth: Uint8Array): void {
-  for (const [position, code] of itemStates.entries()) {
-    const isLost =
-      (code === OUTDATED_CODE && truth[position] === ACKNOWLEDGED_LOST_CODE) ||
-      (code === GHOST && truth[position] === DELETE_LOST);
-    if (isLost) itemStates[position] = LOST_CODE;
-  }
-}
 
 export function shardedItemStates(truth: Uint8Array): Uint8Array {
   return truth.map((code) =>

@@ -25,7 +25,7 @@ import { geometricMedian, nearestRows } from "../../../layout/search/mapNeighbou
 import { applyRotation, type MapRotation, NO_ROTATION } from "../../../layout/search/mapOrientation.ts";
 import { type PcaPlane, projectOntoPlane } from "../../../layout/search/pca.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
-import { areSame, countByModel, markLostItems, shardedItemStates, tallyOf } from "./itemStates.ts";
+import { areSame, countByModel, shardedItemStates, tallyOf } from "./itemStates.ts";
 
 export interface MapPoints {
   readonly coordinates: Float64Array;
@@ -201,7 +201,6 @@ export class MapModel {
     }
     this.holdings = holdings;
     for (const { replicaId, alive, itemStates } of holdings.replicas) {
-      markLostItems(itemStates, holdings.acknowledgedStates);
       const oldHoldings = previous?.replicas.find((replica) => replica.replicaId === replicaId);
       if (oldHoldings?.alive === alive && areSame(oldHoldings.itemStates, itemStates)) continue;
       isNew = true;

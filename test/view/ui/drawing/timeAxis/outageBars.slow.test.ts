@@ -1,10 +1,12 @@
 // Write outages on the timeline, from real runs: in each kind of cluster, after seeking, and in lessons.
+
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
+import { countFailures } from "../../../../../src/model/protocol/requests/requests.ts";
 import { LANES, layoutAxisRows, layoutShardRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import { describeWriteOutages } from "../../../../../src/view/narration/writes/writeOutcomeText.ts";
-import { countFailedWrites } from "../../../../../src/view/store/requests/failedRequests.ts";
+import { selectFailures } from "../../../../../src/view/store/requests/failedRequests.ts";
 import { NO_OUTAGES } from "../../../../../src/view/store/requests/outageHistory.ts";
 import {
   buildOutageBars,
@@ -64,7 +66,7 @@ it("keeps later outages after seeking backwards, until the run branches", async 
   const { session, store, labels } = await openRun(SYNCHRONOUS);
   await session.seek(seconds(1));
   await expect.poll(() => store.getState().virtualNow).toBe(seconds(1));
-  expect([labels(), countFailedWrites(store.getState())]).toEqual([["write outage, 12 s"], 0]);
+  expect([labels(), countFailures(selectFailures(store.getState(), "writes"))]).toEqual([["write outage, 12 s"], 0]);
   await session.command({ kind: "isolate", replicaId: r2 });
   await expect.poll(labels).toEqual([]);
 });

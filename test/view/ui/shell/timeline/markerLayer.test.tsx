@@ -37,7 +37,15 @@ it("names both sides of a conflict whose marks coincide", () => {
   const { svg, layer } = createLayer();
   const sides = marks.flatMap((mark) => ["€10", "€99"].map((label): LaneMark => ({ ...mark, kind: "text", label })));
   const window = { start: millis(800), span: millis(500) };
-  layer.draw({ marks: sides, window, width: 500, row: { top: 0, height: 16 }, target: 16, lastEventSequence: 1 });
+  layer.draw({
+    marks: sides,
+    window,
+    width: 500,
+    row: { top: 0, height: 16 },
+    target: 16,
+    lastEventSequence: 1,
+    losses: { lost: 0, atRisk: 0 },
+  });
   expect(svg.textContent).toBe("€10, €99");
 });
 
@@ -46,7 +54,15 @@ it("hides a marker's label if an end of the axis would clip it", () => {
   // One millisecond is one pixel.
   const hasWordWith = (markAt: number) => {
     const window = { start: millis(1_000 - markAt), span: millis(500) };
-    layer.draw({ marks, window, width: 500, row: { top: 0, height: 16 }, target: 16, lastEventSequence: 1 });
+    layer.draw({
+      marks,
+      window,
+      width: 500,
+      row: { top: 0, height: 16 },
+      target: 16,
+      lastEventSequence: 1,
+      losses: { lost: 0, atRisk: 0 },
+    });
     return svg.querySelector("text")?.getAttribute("display") !== "none";
   };
   expect([200, 0, -20, 200, 480].map(hasWordWith)).toEqual([true, true, false, true, false]);

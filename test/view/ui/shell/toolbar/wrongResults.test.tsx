@@ -24,7 +24,7 @@ it("counts the wrong and the partial results of a sharded cluster", async () => 
       searchCounts: { right: 9, wrong: 6, inexact: 4, partial: 1, none: 0 },
     },
   });
-  expect(getVerdict()).toHaveTextContent("3 wrong results, nothing lost");
+  expect(getVerdict()).toHaveTextContent("3 stale results, nothing lost");
   expect(getVerdict()).toHaveAttribute("data-state", "failed");
 });
 

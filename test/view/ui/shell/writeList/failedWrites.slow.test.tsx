@@ -24,22 +24,22 @@ const withWrites = (writes: Partial<RequestStatus>) => ({
   requests: { ...calmRequests, writes: aRequestStatus(writes) },
 });
 
-it("counts each write once, and keeps a presentation's counter of failed writes when rewinding", async () => {
+it("counts each write once, and keeps a presentation's counter of unsuccessful writes when rewinding", async () => {
   const { emit, store } = await renderApp({ frame: healthyTrio });
   act(() => store.patchState({ isPresenting: true, scenario: createSandboxScenario(), panelMode: "closed" }));
   await screen.findByRole("region", { name: "Acknowledged and lost writes" });
-  expect(counter(/failed write/)).toBeNull();
+  expect(counter(/unsuccessful write/)).toBeNull();
   await emit(withWrites({ succeeded: 1, failed: 1 }));
-  for (const name of ["1 write", "1 failed write. List the writes"]) expect(counter(name)).toBeVisible();
+  for (const name of ["1 write", "1 unsuccessful write. List the writes"]) expect(counter(name)).toBeVisible();
   expect(screen.getByText("nothing lost")).toBeVisible();
   await emit(withWrites({ succeeded: 9, failed: 4, succeededLate: 1, skipped: 2 }));
   expect(counter("9 writes")).toBeVisible();
-  expect(counter(/^7 failed writes/)).toHaveAccessibleDescription(
+  expect(counter(/^7 unsuccessful writes/)).toHaveAccessibleDescription(
     /4 were refused \(certainly not applied\), 1 was acknowledged only after the timeout and 2 were not sent/,
   );
   expect(screen.getByRole("status", { name: "Guarantees: 7 writes failed, none lost" })).toBeVisible();
   await emit(withWrites({}));
-  expect(counter(/^0 failed writes/)).toBeVisible();
+  expect(counter(/^0 unsuccessful writes/)).toBeVisible();
 });
 
 it("counts failed searches and reads in the toolbar, even if no write has failed", async () => {
@@ -102,8 +102,8 @@ it("tells refused writes from unknown outcomes, and accounts for writes that the
   const failuresByClient = { c1: { ...NO_FAILURES, failed: 5 }, c2: { ...NO_FAILURES, unknown: 2 } };
   await emit(withWrites({ failed: 7, failuresByClient }));
   expect(screen.getByText("5 refused, 2 unknown")).toBeInTheDocument();
-  await user.click(screen.getByRole("button", { name: "7 failed writes. List the writes" }));
-  const dialog = await screen.findByRole("dialog", { name: "Failed writes" });
+  await user.click(screen.getByRole("button", { name: "7 unsuccessful writes. List the writes" }));
+  const dialog = await screen.findByRole("dialog", { name: "Unsuccessful writes" });
   expect(dialog).toHaveAccessibleDescription(/5 were refused .* and 2 have an unknown outcome/);
   expect(await within(dialog).findByText(/^7 more writes are counted but not listed/)).toBeVisible();
   expect(describeUnlisted(MAX_LISTED_WRITES + 1, MAX_LISTED_WRITES)).toMatch(/newest 200\. 1 more write is not shown/);
@@ -126,9 +126,9 @@ it("puts the most serious figures into the verdict", async () => {
   await emit({ searchQuality: { ...none, lastCorrectAt: undefined, stale: 3 } });
   expect(getVerdict()).toHaveTextContent("3 stale results, nothing lost");
   await emit(withWrites({ failed: 2 }));
-  expect(getVerdict()).toHaveTextContent("2 writes failed, 3 stale results");
+  expect(getVerdict()).toHaveTextContent("2 writes unknown, 3 stale results");
   await emit({ stranded: { count: 6, holders: [] } });
-  expect(getVerdict()).toHaveTextContent("6 writes at risk, 2 failed");
+  expect(getVerdict()).toHaveTextContent("6 writes at risk, 2 unknown");
   await emit({ stranded: undefined, counters: { ...calmCounters, acknowledgedWritesLost: 6 } });
-  expect(getVerdict()).toHaveTextContent("6 writes lost, 2 failed");
+  expect(getVerdict()).toHaveTextContent("6 writes lost, 2 unknown");
 });

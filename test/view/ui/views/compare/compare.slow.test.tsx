@@ -93,7 +93,7 @@ describe("comparing the modes", () => {
         .map(({ textContent }) => textContent),
     ).toEqual([
       "Acknowledged writes lost",
-      "Failed writes",
+      "Unsuccessful writes",
       "Longest write outage",
       "Failed reads and searches",
       "Stale reads",
@@ -148,7 +148,7 @@ describe("comparing the modes", () => {
     await waitFor(() => expect(titles()).toEqual(chosen));
     const sentence = (await within(dialog).findByRole("list", { name: "Results by concern" })).textContent;
     expect(cells(within(dialog).getByRole("table"), "Write latency, p99").every((text) => text !== "none")).toBe(true);
-    expect(sentence).toContain("Leaderless has the fewest failed writes");
+    expect(sentence).toContain("Leaderless has the fewest unsuccessful writes");
     expect(sentence).toContain("Quorum W=2 has the fewest failed reads or searches");
   });
 

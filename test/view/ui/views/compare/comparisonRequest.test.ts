@@ -233,7 +233,7 @@ describe("exporting the table", () => {
     ]);
     expect(lines).toContain("| Write latency, p99 | 1,230 ms | 1,230 ms |");
     expect(lines).toContain("| Search recall, minimum | 87.5% | 87.5% |");
-    expect(lines).toContain("| Failed writes | 20 of 1,215 | 20 of 1,215 |");
+    expect(lines).toContain("| Unsuccessful writes | 20 of 1,215 | 20 of 1,215 |");
     expect(lines).toContain("| Time without a write quorum | 2.35 s | 2.35 s |");
   });
 });

@@ -1,4 +1,5 @@
 // Replays the drill's runs frame by frame, and checks the headline, the counters, the timeline and the large button.
+
 import { beforeAll, describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../../src/base/assert.ts";
 import { addTime, type Micros, millis } from "../../../../../src/base/units.ts";
@@ -13,13 +14,15 @@ import { runSequenceTrial } from "../../../../../src/drill/sequenceTrial.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
 import { createRun, replay } from "../../../../../src/model/history/replay.ts";
 import { MINIMAL_MONITORING } from "../../../../../src/model/observers/monitor.ts";
+import { countFailures } from "../../../../../src/model/protocol/requests/requests.ts";
 import { ShardedRun } from "../../../../../src/model/shards/shardedRun.ts";
 import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";
 import { controllerStories } from "../../../../../src/view/narration/lazyStories.ts";
 import { type Story, selectStory } from "../../../../../src/view/narration/selectStory.ts";
 import { selectShardedStory } from "../../../../../src/view/narration/shards/shardedStories.ts";
 import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
-import { countDrillFailures, type DrillResult } from "../../../../../src/view/store/drillResult.ts";
+import { type DrillResult, selectDrillResult } from "../../../../../src/view/store/drillResult.ts";
+import { selectFailures } from "../../../../../src/view/store/requests/failedRequests.ts";
 import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";
 import { countLostWrites, selectLossFigures } from "../../../../../src/view/store/writes/lostWrites.ts";
 import {
@@ -150,8 +153,8 @@ describe.each(SETUPS.map((setup) => [JSON.stringify(setup), setup] as const))("a
         atRisk: selectLossFigures(last.state).atRisk,
         lostWrites: countLostWrites(last.state).total,
         lostAfterTimeout: last.state.requests?.lostAfterTimeout,
-        failedWrites: countDrillFailures(last.state)?.writes,
-        failedSearches: countDrillFailures(last.state)?.searches,
+        failedWrites: countFailures(selectFailures(last.state, "writes")),
+        failedSearches: countFailures(selectFailures(last.state, "searches")),
       }).toEqual({
         atRisk: 0,
         lostWrites: figures.lostWrites,
@@ -244,7 +247,7 @@ it("returns to the ordinary story and timeline once the user has changed the run
   const changed = { ...state, undoRuns: [{ inputs: scenario.inputs, at: scenario.at, scenario }] };
   expect(withDrillResult(selectStory(changed), changed)).toBe(selectStory(changed));
   expect(selectVisibleOutages(changed)).toBe(changed.outages);
-  expect(countDrillFailures(changed)?.writes).toBeUndefined();
+  expect(selectDrillResult(changed)).toBeUndefined();
 });
 
 it("blames the only voter in just the run in which that voter fails", () => {

@@ -8,16 +8,14 @@ import {
   describeReceiptEntry,
   describeReceiptOutcome,
   describeReceiptReplication,
-  getReceiptState,
 } from "../../../../narration/writes/writeReceiptText.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
-import { selectEventsAtRisk } from "../../../../store/timeline/timelineMarks.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 
 function ReceiptDetails({ receipt }: { readonly receipt: Receipt }): ReactNode {
   const replication = useViewState(({ replicas }) => describeReceiptReplication(receipt, replicas));
-  const outcome = describeReceiptOutcome(receipt, getReceiptState(receipt, useViewState(selectEventsAtRisk)));
+  const outcome = describeReceiptOutcome(receipt);
   return <p className="note">{[outcome, describeReceiptEntry(receipt), replication].filter(Boolean).join(" · ")}</p>;
 }
 

@@ -37,11 +37,12 @@ export default function RecentShardSearches() {
   const answers = useViewState(({ sharded }) => sharded?.answers);
   const probeText = useViewState(({ sharded }) => describeNprobe(sharded?.config.nprobe));
   if (counts === undefined || answers === undefined) return null;
-  const { right, wrong, partial, none } = counts;
+  const { right, wrong, inexact, partial, none } = counts;
   const figures = [
     ["correct", right],
-    ["wrong", wrong],
-    ["missed a shard", partial],
+    ["stale", wrong - inexact],
+    ["inexact", inexact],
+    ["partial", partial],
     ["no response", none],
   ] as const;
   const last = answers.filter(({ outcome }) => outcome !== "skipped").toReversed();

@@ -10,37 +10,25 @@ import {
 } from "../../../../narration/search/clientSearchText.ts";
 import { describeHitFault, formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
-import type { LaneSeries } from "../../../../store/runState.ts";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { ResultRow, ResultSourceCaption } from "./ResultRow.tsx";
 import { SentSearchLinks } from "./SentSearchLinks.tsx";
 
-/** True if the leader that accepted the item's lost write still led, and so still had it, when the answer arrived. */
-function wasAtRisk({ marks, leaderships }: LaneSeries, { startedAt, latency }: UserSearch, id: string): boolean {
-  const answeredAt = startedAt + (latency ?? 0);
-  const terms = marks.flatMap(({ event: { at, fact } }) =>
-    fact.kind === "writeLost" && fact.id === id && at <= answeredAt ? [fact.version.term] : [],
-  );
-  return leaderships.some(({ term, to }) => term === terms.at(-1) && (to === undefined || to > answeredAt));
-}
-
 interface HitProps {
   readonly hit: UserSearchHit;
-  readonly search: UserSearch;
   readonly isAbsent: boolean;
 }
 
-function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
+function Hit({ hit, isAbsent }: HitProps): ReactNode {
   const services = useServices();
-  const { id, name, score, item, latestPayload, fault, isLost } = hit;
-  const isAtRisk = useViewState(({ lanes }) => isLost === true && wasAtRisk(lanes, search, id));
+  const { id, name, score, item, latestPayload, fault, loss } = hit;
   const isWrong = fault !== undefined && fault !== "unconfirmed";
-  const style = !isWrong ? "muted" : isLost && !isAtRisk ? "lost strong" : "stale-value";
+  const style = !isWrong ? "muted" : loss === "lost" ? "lost strong" : "stale-value";
   const price = item === undefined || isAbsent ? "" : formatProductValue(item.payload);
   const current = latestPayload === undefined ? "" : formatProductValue(latestPayload);
   const note = fault && (
     <>
-      <span className={style}>{isAtRisk ? "at risk" : describeHitFault(hit)}</span>
+      <span className={style}>{describeHitFault(hit)}</span>
       {current === "" || current === price ? "" : ` should be ${current}`}
     </>
   );
@@ -64,7 +52,7 @@ export function SentSearch({ search }: { readonly search: UserSearch }): ReactNo
           {[...neighbours, ...missing]
             .sort((a, b) => b.score - a.score)
             .map((hit) => (
-              <Hit key={`${hit.id} ${hit.fault}`} hit={hit} search={search} isAbsent={missing.includes(hit)} />
+              <Hit key={`${hit.id} ${hit.fault}`} hit={hit} isAbsent={missing.includes(hit)} />
             ))}
         </ol>
       )}

@@ -13,7 +13,6 @@ import {
   roleOfMember,
 } from "../../../../store/controller/controllerStatusText.ts";
 import { withCurrentMembers } from "../../../../store/membership/membershipView.ts";
-import { classifyLosses } from "../../../../store/writes/lostWrites.ts";
 import { messageHue } from "../../../drawing/figures/coordinatorHues.ts";
 import { shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
 import { GREY_HUE, listGreyTerms, stageHues } from "../../../drawing/figures/termHues.ts";
@@ -194,8 +193,7 @@ function marksOf(frame: Frame, isTooFast: boolean, isDetailed: boolean): readonl
   const hasLeader = replicas.some((replica) => replica.alive && replica.status.role === "leader");
   const marks: LegendMark[] = [];
   if (isTooFast) marks.push("traffic");
-  if (replicas.some((replica) => replica.doomedCount > 0))
-    marks.push(classifyLosses(frame).pending > 0 ? "atRisk" : "doomed");
+  if (replicas.some((replica) => replica.doomedCount > 0)) marks.push(frame.pendingLosses > 0 ? "atRisk" : "doomed");
   if (listGreyTerms(frame).length > 0) marks.push("olderTerm");
   if (isDetailed && describeOmittedEntries(frame.stripIndices) !== "") marks.push("folded");
   if (!isTooFast && frame.flights.some(({ lostAt }) => lostAt !== undefined && lostAt <= frame.virtualNow))

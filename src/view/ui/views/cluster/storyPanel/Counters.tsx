@@ -6,16 +6,17 @@ import { useShallow } from "zustand/react/shallow";
 import { countFailures } from "../../../../../model/protocol/requests/requests.ts";
 import type { ModeResult } from "../../../../../model/protocol/writes/modeCounts.ts";
 import { displayName } from "../../../../names/shownNames.ts";
-import { describeFailedWrites, summarizeFailedWrites } from "../../../../narration/requests/counterText.ts";
+import { describeFailedWrites, formatOutcomes, listWriteOutcomes } from "../../../../narration/requests/counterText.ts";
 import { describeModeResult } from "../../../../narration/writes/modeResultText.ts";
 import { MODE_TITLES } from "../../../../store/clusterKind.ts";
-import { countDrillFailures, selectDrillResult } from "../../../../store/drillResult.ts";
+import { selectDrillResult } from "../../../../store/drillResult.ts";
 import { formatCount, formatList } from "../../../../store/format.ts";
 import type { WriteListName } from "../../../../store/layout/dialogs.ts";
-import { countFailedSearches, selectWriteFailures } from "../../../../store/requests/failedRequests.ts";
+import { selectFailures } from "../../../../store/requests/failedRequests.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { countLateLosses, selectLossFigures } from "../../../../store/writes/lostWrites.ts";
+import { selectFairComparison } from "../../../../store/writes/modeResults.ts";
 import { Tooltip } from "../../../shared/controls/Tooltip.tsx";
 import { observeRow } from "../../../shared/controls/useCollapseLevel.ts";
 import { useViewState } from "../../../shared/hooks/appContext.ts";
@@ -58,12 +59,12 @@ const COUNTERS: readonly Counter[] = [
   {
     name: "failed searches",
     singular: "failed search",
-    meaning: "Searches that found nothing or timed out, or were not sent because too many requests were waiting.",
+    meaning: "Searches that timed out, or were not sent because too many requests were waiting.",
     omitsIsolated: true,
     peak: "empty",
     value: (state) =>
       state.sharded === undefined || isShardOverview(state)
-        ? (countDrillFailures(state)?.searches ?? countFailedSearches(state))
+        ? countFailures(selectFailures(state, "searches"))
         : undefined,
   },
   {
@@ -75,15 +76,18 @@ const COUNTERS: readonly Counter[] = [
     value: ({ requests }) => requests?.writes.succeeded ?? 0,
   },
   {
-    name: "failed writes",
-    singular: "failed write",
+    name: "unsuccessful writes",
+    singular: "unsuccessful write",
     meaning: "Writes that were not acknowledged in time.",
     detail: describeFailedWrites,
-    describeParts: (state) => summarizeFailedWrites(selectWriteFailures(state)),
+    describeParts: (state) =>
+      formatOutcomes(listWriteOutcomes(selectFailures(state, "writes")), "write")
+        .slice(0, 2)
+        .join(", ") || undefined,
     list: "failed",
     hasModeCounters: true,
     peak: "failedWrites",
-    value: (state) => countFailures(selectWriteFailures(state)),
+    value: (state) => countFailures(selectFailures(state, "writes")),
   },
   {
     name: "recovered",
@@ -229,9 +233,9 @@ function keepCountersInside(cell: HTMLElement): () => void {
   return observeRow(cell, () => requestAnimationFrame(measure), measure);
 }
 
-/** The large counters beside a presented stage. After a switch, they are split by mode. */
+/** The large counters beside a presented stage. They are split by mode if that comparison is fair. */
 export default function PresentedCounters(): ReactNode {
-  const modes = useComparedModes();
+  const modes = useComparedModes(selectFairComparison);
   const isSplit = modes.length > 0;
   const relevant = useViewState(
     useShallow(({ peaks }) => COUNTERS.filter(({ peak }) => peak === undefined || peaks[peak] > 0)),

@@ -1,7 +1,8 @@
 import { Check, X } from "lucide-react";
 import type { ReactNode } from "react";
-import { countFailures } from "../../../../../model/protocol/requests/requests.ts";
+import { OUTCOME_WORDS } from "../../../../../model/protocol/requests/outcomes.ts";
 import type { ModeResult } from "../../../../../model/protocol/writes/modeCounts.ts";
+import { formatOutcomes, listWriteOutcomes } from "../../../../narration/requests/counterText.ts";
 import { formatCount } from "../../../../store/format.ts";
 import "./modeFigures.css";
 
@@ -11,35 +12,25 @@ interface ModeFiguresProps {
   readonly isCompact?: boolean;
 }
 
-/** The lost, at-risk and failed writes of one replication mode. */
+/** The lost, at-risk and unsuccessful writes of one replication mode. There is room for two counts. */
 export function ModeFigures({ result, isCompact = false }: ModeFiguresProps): ReactNode {
-  const { lost, atRisk } = result;
-  const failed = countFailures(result.failures);
+  const { lost, atRisk, isRecorded, failures } = result;
   // A recorded result is frozen at the switch.
-  const risk = result.isRecorded ? "then at risk" : "at risk";
-  if (isCompact) {
-    const [count, label] =
-      lost > 0 || atRisk + failed === 0 ? [lost, "lost"] : atRisk > 0 ? [atRisk, risk] : [failed, "failed"];
-    return (
-      <span className={lost > 0 ? "lost" : count > 0 ? "warning" : "mode-intact"}>
-        {formatCount(count)} {label}
-      </span>
-    );
-  }
+  const risk = atRisk > 0 ? [`${formatCount(atRisk)} ${isRecorded ? "then " : ""}${OUTCOME_WORDS.atRisk}`] : [];
+  const warnings = [...risk, ...formatOutcomes(listWriteOutcomes(failures), "write")];
+  const showsLost = lost > 0 || (isCompact ? warnings.length === 0 : atRisk === 0);
+  const shownWarnings = warnings.slice(0, (isCompact ? 1 : 2) - Number(showsLost)).join(", ");
+  const Icon = lost > 0 ? X : Check;
   return (
     <span className="mode-figures">
-      {lost === 0 && atRisk > 0 ? null : (
+      {showsLost ? (
         <span className={lost > 0 ? "lost" : "mode-intact"}>
-          {lost > 0 ? <X aria-hidden="true" /> : <Check aria-hidden="true" />}
-          {formatCount(lost)} lost,
-        </span>
-      )}{" "}
-      {atRisk > 0 ? (
-        <span className="warning">
-          {formatCount(atRisk)} {risk},
+          {isCompact ? null : <Icon aria-hidden="true" />}
+          {formatCount(lost)} {OUTCOME_WORDS.lost}
+          {shownWarnings && ","}
         </span>
       ) : null}{" "}
-      <span className={failed > 0 ? "warning" : "muted"}>{formatCount(failed)} failed</span>
+      <span className="warning">{shownWarnings}</span>
     </span>
   );
 }

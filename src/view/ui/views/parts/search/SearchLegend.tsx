@@ -90,7 +90,7 @@ function describeRecovery(marks: readonly SearchMark[]): readonly string[] {
   return [
     ...(willCatchUp ? ["Missing, stale and deleted results are corrected once the replica catches up."] : []),
     ...(marks.includes("atRisk")
-      ? ["A write at risk is due to be rolled back, so catching up will not restore it."]
+      ? ["A write is at risk if a new leader lacks it, or would. Catching up with that leader will not restore it."]
       : []),
     ...(marks.includes("lost") ? ["Red problems are permanent."] : []),
   ];

@@ -4,11 +4,11 @@ import { NO_FAILURES } from "../../../../../../src/model/protocol/requests/reque
 import { ModeFigures } from "../../../../../../src/view/ui/views/cluster/storyPanel/ModeFigures.tsx";
 
 it.each([
-  [{}, "0 lost, 0 failed", "0 lost"],
-  [{ failures: { ...NO_FAILURES, failed: 1, unknown: 3 } }, "0 lost, 4 failed", "4 failed"],
-  [{ atRisk: 3 }, "3 at risk, 0 failed", "3 at risk"],
-  [{ atRisk: 3, isRecorded: true }, "3 then at risk, 0 failed", "3 then at risk"],
-  [{ lost: 2, atRisk: 3 }, "2 lost, 3 at risk, 0 failed", "2 lost"],
+  [{}, "0 lost", "0 lost"],
+  [{ failures: { ...NO_FAILURES, failed: 1, unknown: 3 } }, "0 lost, 3 unknown", "3 unknown"],
+  [{ atRisk: 3 }, "3 at risk", "3 at risk"],
+  [{ atRisk: 3, isRecorded: true }, "3 then at risk", "3 then at risk"],
+  [{ lost: 2, atRisk: 3 }, "2 lost, 3 at risk", "2 lost"],
 ])("shows %j as “%s”, or briefly as “%s”", (counts, full, short) => {
   const result = {
     mode: "asynchronous" as const,

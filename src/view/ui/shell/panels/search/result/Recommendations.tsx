@@ -85,7 +85,7 @@ function MissingCard({ item, fault }: { readonly item: Item; readonly fault: key
 }
 
 const STATE_ICONS = { right: Check, wrong: TriangleAlert, empty: CircleDashed, waits: Hourglass } as const;
-const stateNames = { right: "Correct", wrong: "Wrong", empty: "Empty", waits: "Must wait" } as const;
+const stateNames = { right: "Correct", wrong: "Not correct", empty: "Empty", waits: "Must wait" } as const;
 
 interface RecommendationsProps extends Pick<PreviewSource, "prediction" | "replica"> {
   readonly itemId: string;

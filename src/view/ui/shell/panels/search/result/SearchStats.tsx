@@ -35,7 +35,7 @@ export function SearchStats() {
   const { right, wrong, empty, lastCorrectAt, missing, outdated, ghost, skipped } = customers;
   const kinds = [
     missing > 0 ? `${formatCount(missing)} with a missing item` : "",
-    outdated > 0 ? `${formatCount(outdated)} stale` : "",
+    outdated > 0 ? `${formatCount(outdated)} with a stale version` : "",
     ghost > 0 ? `${formatCount(ghost)} with a deleted item` : "",
     skipped > 0 ? `${formatCount(skipped)} with an item that the index missed` : "",
   ].filter((kind) => kind !== "");
@@ -45,11 +45,11 @@ export function SearchStats() {
       <SearchCounters
         figures={[
           ["correct", right],
-          ["wrong", wrong],
+          ["stale or inexact", wrong],
           ["empty or no response", empty + unansweredCount],
         ]}
       />
-      {kinds.length === 0 ? null : <p className="note">Wrong: {kinds.join(", ")}.</p>}
+      {kinds.length === 0 ? null : <p className="note">Stale or inexact: {kinds.join(", ")}.</p>}
       <p className="note">
         {lastCorrectAt === undefined
           ? "No correct responses yet."
