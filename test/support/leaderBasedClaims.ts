@@ -89,8 +89,13 @@ export const COMMON_CLAIMS: readonly NarrationClaim[] = [
   [/^A crash erases a replica's memory, but its disk survives$/, () => true],
   [/^What will they remember$/, (t) => t.dead === t.total],
   [/^How can writes resume$/, (t) => t.nobodySaves || t.clients.some((client) => !t.shopCanSave(client))],
-  [/^What has (r\d) missed$/, (t, [, who = ""]) => !t.isAlive(parseFirstReplicaId(who))],
-  [/^What will (r\d) know when it resumes$/, (t, [, who = ""]) => t.isPaused(parseFirstReplicaId(who))],
+  [
+    /^What has (r\d) missed$/,
+    (t, [, who = ""]) => {
+      const id = parseFirstReplicaId(who);
+      return !t.isAlive(id) || t.isPaused(id) || t.member(id).conditions.refusesWrites;
+    },
+  ],
   [/^What happens when the partition heals$/, (t) => t.members.some(({ id }) => isCutOff(t, `r${id}`))],
   [/^What does a search there find$/, (t) => t.leaders.some((id) => isCutOff(t, `r${id}`))],
   [/^What does a search on (r\d) find$/, (t, [, who = ""]) => isCutOff(t, who)],
@@ -418,7 +423,6 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
     /^(.*) clients? cannot reach (r\d) and must wait$/,
     (t, [, homes = "", who = ""]) => newest(t, who) && t.shopsIn(homes).some((shop) => !t.shopCanSave(shop)),
   ],
-  [/^What is (r\d) missing by now$/, (t, [, who = ""]) => t.member(parseFirstReplicaId(who)).conditions.refusesWrites],
   [
     /^The leader is sending the data again to repair the corruption$/,
     (t) => t.members.some(({ status }) => status.isQuarantined),
@@ -481,7 +485,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   ],
   [/^(r\d) now acknowledges writes immediately$/, (t, [, who = ""]) => newest(t, who) && t.required === 1],
   [/^The followers get them later$/, (t) => t.required === 1],
-  [/^What if (?:it waited for a majority|r\d is isolated|the network fails in between|it didn't)$/, isHealthy],
+  [/^What if (?:it waited for a majority|r\d is isolated|the network fails in between)$/, isHealthy],
   [
     /^Every write waits for all (\w+) replicas$/,
     (t, [, all]) => matchesNumberWord(all, t.required) && t.required === t.total,

@@ -105,9 +105,18 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
         t.shopsIn(`r${home}`).some((shop) => t.shopCanSave(shop) && !(t.isAwake(home) && t.linked(shop, home))),
       ),
   ],
+  [/^Other replicas keep new writes and deliver them later \(hinted handoff\)$/, (t) => settings(t).hintedHandoff],
   [
-    /^Other replicas (?:hold missed|keep new) writes and deliver them later \(hinted handoff\)$/,
-    (t) => settings(t).hintedHandoff,
+    /^Other replicas hold missed writes and deliver them later \(hinted handoff\)$/,
+    (t) => t.members.some(({ disk }) => disk.leaderlessDisk?.hints.length !== 0),
+  ],
+  [
+    /^Other replicas held the missed writes and have delivered them \(hinted handoff\)$/,
+    (t) => settings(t).hintedHandoff && t.members.every(({ disk }) => disk.leaderlessDisk?.hints.length === 0),
+  ],
+  [
+    /^(r\d) is back, but stores no new writes$/,
+    (t, [, who = ""]) => t.member(parseFirstReplicaId(who)).conditions.refusesWrites,
   ],
   [/^No hint is waiting$/, (t) => t.members.every(({ disk }) => disk.leaderlessDisk?.hints.length === 0)],
   [/^The replicas periodically compare their data \(anti-entropy\)$/, (t) => settings(t).antiEntropy],

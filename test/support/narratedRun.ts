@@ -39,8 +39,13 @@ export class NarratedRun {
   }
 
   storyAfter(span: Micros): Story {
+    this.run.runUntil(addTime(this.run.at, span));
+    return this.storyAtOnce();
+  }
+
+  /** Handles no event, not even one that is due now, as in a paused run. */
+  storyAtOnce(): Story {
     const { run } = this;
-    run.runUntil(addTime(run.at, span));
     const frame = run instanceof InlineRun ? captureRunFrame(run) : captureShardedFrame(run);
     this.#apply({ ...frame, frame, branchPoint: undefined });
     return selectShardedStory(this.store.getState()) ?? selectStory(this.store.getState());

@@ -14,6 +14,8 @@ import { controllerStories, regionStories } from "./lazyStories.ts";
 import { narrateLeaderlessCluster } from "./leaderless/leaderless.ts";
 import { narrateMembershipChange } from "./membership/membershipChangeStories.ts";
 import { narrateMembershipOutcome } from "./membership/membershipOutcomeStories.ts";
+import { withOutcome } from "./outcomeText.ts";
+import { narratePendingCommand } from "./pendingCommandStory.ts";
 import { narrateLeaderBasedCluster } from "./replication/leaderBased.ts";
 import { narrateTakeover } from "./replication/takeoverStory.ts";
 import { withTermJump } from "./replication/termJumpStory.ts";
@@ -93,6 +95,12 @@ function buildStory(facts: StoryState): Story {
   const outage = narratePowerOutage(facts);
   if (outage !== undefined) return outage;
   const context = createStoryContext(facts, config);
+  const story = narratePendingCommand(context) ?? narrateCluster(context);
+  return story === LOADING_STORY ? story : withOutcome(story, context);
+}
+
+function narrateCluster(context: StoryContext): Story {
+  const { state: facts, run: config } = context;
   const takeover = narrateTakeover(context);
   if (takeover !== undefined) return takeover;
   const [controller, options] = [facts.controller, config.cluster.controller];

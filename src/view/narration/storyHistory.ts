@@ -6,7 +6,7 @@ import { hasEffect, isFaultKind } from "../../model/protocol/faults/faultTable.t
 import { FAULT_DISPLAY } from "../store/faults/faultDisplay.ts";
 import type { RunState } from "../store/runState.ts";
 
-interface ExecutedCommand {
+export interface ExecutedCommand {
   readonly event: ClusterEvent;
   readonly command: Command;
   readonly isByUser: boolean;

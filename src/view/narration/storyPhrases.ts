@@ -7,11 +7,20 @@ import { countRequiredReplicas } from "../../model/protocol/replication/quorumSi
 import { displayName } from "../names/shownNames.ts";
 import { formatCount, formatList, formatNames, spellCount, truncateName } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
+import type { Story } from "./storyTypes.ts";
 
 /** A story falls back to a shorter headline beyond this length. */
 export const MAX_HEADLINE_CHARS = 60;
 export const MAX_REASON_CHARS = 110;
 const MAX_NAME_CHARS = 24;
+
+/** The paragraph under the headline. The outcome comes first, unless the reason has to stay next to the headline. */
+export function formatStoryText({ reason, outcome, explainedFailures, causesButton }: Story): string {
+  if (outcome === undefined) return reason;
+  const continuesHeadline =
+    explainedFailures !== undefined || causesButton !== undefined || /^(Its?|They) /.test(reason);
+  return continuesHeadline ? `${reason} ${outcome}` : `${outcome} ${reason}`;
+}
 
 /** A number as a word up to nine, then in digits: "two", "nine", "12". */
 export function spellNumber(value: number): string {

@@ -73,6 +73,8 @@ export interface StageMarks {
 export interface Story {
   readonly headline: string;
   readonly reason: string;
+  /** What came of the last command, which answers the previous story's question. It is shown with the reason. */
+  readonly outcome?: string | undefined;
   /** The failed requests that this story accounts for. `failingClientStories.ts` replaces it while others fail. */
   readonly explainedFailures?:
     | "strayRequests" // Clients occasionally try a replica that is unavailable.
@@ -134,5 +136,8 @@ export type StoryState = Pick<
   | "lanes"
 > &
   Partial<
-    Pick<ViewState, "sharded" | "membership" | "groups" | "controller" | "metadata" | "modeResults" | "currentBranch">
+    Pick<
+      ViewState,
+      "sharded" | "membership" | "groups" | "controller" | "metadata" | "modeResults" | "currentBranch" | "stranded"
+    >
   >;

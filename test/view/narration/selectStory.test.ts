@@ -159,7 +159,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     [
       "r1 is back and is the leader now.",
       "r1 waits for one follower before acknowledging a write.",
-      "What if it didn't?",
+      "What if writes waited for no follower?",
       "[Switch to asynchronous]",
     ],
   ],
@@ -594,7 +594,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     [
       "r3 is paused. Writes continue.",
       "A write needs two replicas, and two are available.",
-      "What will r3 know when it resumes?",
+      "What has r3 missed?",
       "[Resume r3]",
     ],
   ],

@@ -51,11 +51,11 @@ export function withAnnouncedSides(input: StageInput): StageInput {
   if (input.reservedPlaces === undefined) return input;
   const { initialCount, announcedReplicas, sameSideAs } = input.reservedPlaces;
   // A healed partition does not list replicas that joined during it, so its line would wrongly isolate them.
-  const isListed = (id: ReplicaId) => id <= initialCount || input.healedGroups?.flat().includes(id);
-  const healedGroups = presentReplicas(input).every(isListed) ? input.healedGroups : undefined;
+  const isListed = (id: ReplicaId) => id <= initialCount || input.faintGroups?.flat().includes(id);
+  const faintGroups = presentReplicas(input).every(isListed) ? input.faintGroups : undefined;
   return {
     ...input,
-    healedGroups,
+    faintGroups,
     groups: input.groups.map((group) =>
       sameSideAs !== undefined && group.includes(sameSideAs) ? [...group, ...announcedReplicas] : group,
     ),

@@ -82,8 +82,8 @@ export interface ReservedPlaces {
 /** The members, plus the temporary state that affects the layout around them. */
 export interface StageInput extends StageMembers {
   readonly groups: readonly (readonly Address[])[];
-  /** The groups of a healed partition whose line is still drawn. */
-  readonly healedGroups?: readonly (readonly Address[])[] | undefined;
+  /** The groups of a healed or planned partition, whose line is drawn faintly. */
+  readonly faintGroups?: readonly (readonly Address[])[] | undefined;
   /** True while the narration refers to the logs, whose cells then show their terms. */
   readonly showsLogTerms?: boolean;
   /** Replicas that need a badge for a machine fault. */
@@ -181,7 +181,7 @@ export function nonVotersKey({ nonVoters = [] }: StageInput): string {
 
 /** A key that changes exactly when the layout has to be computed again. */
 export function layoutKey(size: StageSize, input: StageInput): string {
-  const { groups, healedGroups, showsLogTerms, lossReplicaId, faultyIds, catchUpSource, dragged } = input;
+  const { groups, faintGroups, showsLogTerms, lossReplicaId, faultyIds, catchUpSource, dragged } = input;
   const figuresKey = `${membersKey(size, input)} ${nonVotersKey(input)} ${input.clients.map(({ fallback }) => fallback)} ${catchUpSource} ${dragged?.point.x} ${dragged?.point.y}`;
-  return `${figuresKey} ${groups.join("|")} ${healedGroups?.join("|")} ${showsLogTerms} ${lossReplicaId} ${faultyIds} ${JSON.stringify([input.reservedPlaces, input.inSync, input.countdowns])}`;
+  return `${figuresKey} ${groups.join("|")} ${faintGroups?.join("|")} ${showsLogTerms} ${lossReplicaId} ${faultyIds} ${JSON.stringify([input.reservedPlaces, input.inSync, input.countdowns])}`;
 }

@@ -80,8 +80,8 @@ export interface StageLayout extends Pick<StageFit, "area" | "sizes" | "mapScale
   readonly partitionBoundary: PartitionBoundary | undefined;
   /** Box for the partition's label. Undefined if it would cover something. */
   readonly partitionLabel: PartitionLabel | undefined;
-  /** The line of a partition that has healed. */
-  readonly healedBoundary: PartitionBoundary | undefined;
+  /** The line of a partition that has healed or is only planned. */
+  readonly faintBoundary: PartitionBoundary | undefined;
   readonly regions: readonly RegionBox[];
   readonly inSync?: InSyncOutline;
   readonly countdowns?: readonly CountdownBox[];
@@ -123,10 +123,12 @@ export function computeStageLayout(
     links: unroutedLinks.flatMap(({ from, path }) => (hasClientColumns && isClient(from) ? [] : flattenPath(path))),
   };
   const partitionBoundary = lazySteps?.computePartitionBoundary(input.groups, fit, unroutedLinks, fixedObstacles);
-  const healedBoundary =
-    input.groups.length > 0
-      ? undefined
-      : lazySteps?.computePartitionBoundary(input.healedGroups ?? [], fit, unroutedLinks, fixedObstacles);
+  const faintBoundary = lazySteps?.computePartitionBoundary(
+    input.faintGroups ?? [],
+    fit,
+    unroutedLinks,
+    fixedObstacles,
+  );
   const statusIconBoxes = clientPlacements.map(({ clientBox }) => ({
     ...inflateBox(clientBox, STATUS_ICON_OVERHANG),
     height: 2 * STATUS_ICON_OVERHANG,
@@ -179,7 +181,7 @@ export function computeStageLayout(
     links,
     partitionBoundary,
     partitionLabel,
-    healedBoundary,
+    faintBoundary,
     regions,
     obstacles,
     pathBetween,

@@ -99,7 +99,7 @@ export function suggestRecovery(context: StoryContext, replica: ReplicaSummary, 
     ? { subjectId, ...suggestForIsolated(context, replica) }
     : {
         subjectId,
-        question: `What will ${replicaName} know when it resumes?`,
+        question: `What has ${replicaName} missed?`,
         button: createResumeButton(subjectId),
       };
 }

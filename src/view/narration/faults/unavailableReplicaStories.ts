@@ -105,7 +105,7 @@ export function suggestForUnavailable(
   return refusing.includes(first)
     ? {
         subjectId,
-        question: `What is ${nameOf(subjectId)} missing by now?`,
+        question: `What has ${nameOf(subjectId)} missed?`,
         button: createAcceptWritesButton(subjectId),
       }
     : suggestRecovery(context, first, isolated.includes(first));

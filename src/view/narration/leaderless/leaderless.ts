@@ -176,8 +176,11 @@ function describeRecovery(context: StoryContext): Pick<Story, "headline" | "reas
   const last = context.history.executedCommands.at(-1)?.command;
   if (context.losses.total > 0 || !getTriedFaults(context.history).hasKilled) return undefined;
   if (last?.kind === "restart") {
+    const isRejecting = context.state.replicas.some(
+      ({ replicaId, conditions }) => replicaId === last.replicaId && conditions.refusesWrites,
+    );
     return {
-      headline: `${displayName(last.replicaId)} is back and accepting writes.`,
+      headline: `${displayName(last.replicaId)} is back${isRejecting ? ", but stores no new writes" : " and accepting writes"}.`,
       reason: describeRepair(context),
     };
   }

@@ -28,15 +28,18 @@ function describeBackgroundRepair(config: StoryContext["config"]): string {
 }
 
 /** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
-export function describeRepair({ config, health, state }: StoryContext, { isAway = false } = {}): string {
+export function describeRepair({ config, health, state, history }: StoryContext, { isAway = false } = {}): string {
   if (health.voterCount === 1) return "No other replica could take writes meanwhile.";
   if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
   if (isAway) return "Other replicas keep new writes and deliver them later (hinted handoff).";
+  if (state.replicas.some(({ hints }) => hints.length > 0))
+    return "Other replicas hold missed writes and deliver them later (hinted handoff).";
+  const lastDelivery = history.events.findLast(({ fact }) => fact.kind === "lettersHandedOver")?.sequence ?? 0;
+  const isDelivered = lastDelivery > (history.executedCommands.at(-1)?.event.sequence ?? 0);
   // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
-  const isKept = state.replicas.some(({ hints }) => hints.length > 0);
-  return !isKept && health.liveReplicas.some(({ lag }) => lag >= HINT_AFTER)
-    ? `No hint is waiting. ${describeBackgroundRepair(config)}`
-    : "Other replicas hold missed writes and deliver them later (hinted handoff).";
+  return isDelivered && health.liveReplicas.every(({ lag }) => lag < HINT_AFTER)
+    ? "Other replicas held the missed writes and have delivered them (hinted handoff)."
+    : `No hint is waiting. ${describeBackgroundRepair(config)}`;
 }
 
 /** The story when replicas are missing writes and no background repair will deliver them soon. */

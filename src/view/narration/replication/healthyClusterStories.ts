@@ -192,7 +192,7 @@ function suggestExperiment(context: StoryContext, leader: ReplicaSummary): Story
   }
   if (!hasExecuted(history, (command) => command.kind === "setMode" && command.mode === "asynchronous")) {
     const button = createCommandButton("Switch to asynchronous", { kind: "setMode", mode: "asynchronous" });
-    return { subjectId: leader.replicaId, reason, question: "What if it didn't?", button };
+    return { subjectId: leader.replicaId, reason, question: "What if writes waited for no follower?", button };
   }
   if (!hasExecuted(history, isPartitionCommand))
     return { reason, ...suggestIsolatingLeader(context, leader, `What if ${leaderName} is isolated?`) };

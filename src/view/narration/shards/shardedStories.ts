@@ -52,6 +52,7 @@ import {
   suggestControllerRecovery,
   withNextTimeout,
 } from "./shardedControllerStories.ts";
+import { describeShardedOutcome } from "./shardedOutcomeText.ts";
 import { describeLimitedAccess, narrateIsolatedLeaders } from "./shardedPartitionStories.ts";
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
 import { describeUnderReplication } from "./shardRepairText.ts";
@@ -403,6 +404,10 @@ export function selectShardedStory(state: ViewState): Story | undefined {
   const { sharded, config } = state;
   if (sharded === undefined || config === undefined) return undefined;
   const outage = narratePowerOutage(state);
-  if (outage !== undefined || isShardOverview(state)) return outage ?? narrateShardOverview(state);
+  if (outage !== undefined) return outage;
+  if (isShardOverview(state)) {
+    const story = narrateShardOverview(state);
+    return story && state.previewedChange === undefined ? { ...story, outcome: describeShardedOutcome(state) } : story;
+  }
   return narrateOpenShard(createShardedStoryContext(state, sharded, config.cluster), config);
 }

@@ -21,6 +21,8 @@ export const selectionActions = {
   leaveItem: (state, id: string): StateChange => (state.pointedItem === id ? { pointedItem: undefined } : state),
   /** Shows what a change to a machine or zone would do. Undefined ends the preview. */
   previewChange: (_, previewedChange: HypotheticalChange | undefined): StateChange => ({ previewedChange }),
+  planPartition: (state, plannedGroups: PageState["plannedGroups"]): StateChange =>
+    plannedGroups?.join("|") === state.plannedGroups?.join("|") ? state : { plannedGroups },
   /** Selects what a link or an autosave had selected. With `isFollowing`, the side panel opens and the item is followed. */
   restoreSelection: (state, selection: RestoredSelection, isFollowing: boolean): StateChange => ({
     ...selection,

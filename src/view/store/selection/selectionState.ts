@@ -27,6 +27,8 @@ export interface SelectionState {
   /** The item under the pointer or with the focus, in a list or on the map. */
   readonly pointedItem: string | undefined;
   readonly previewedChange: HypotheticalChange | undefined;
+  /** The sides that are chosen in the open partition form. The stage previews the line between them. */
+  readonly plannedGroups: readonly (readonly Address[])[] | undefined;
 }
 
 export const INITIAL_SELECTION_STATE: SelectionState = {
@@ -35,4 +37,5 @@ export const INITIAL_SELECTION_STATE: SelectionState = {
   hoveredMessage: undefined,
   pointedItem: undefined,
   previewedChange: undefined,
+  plannedGroups: undefined,
 };

@@ -55,7 +55,7 @@ it.each(Object.entries(CLUSTERS))("keeps replicas and cards in place during faul
     const staysInPlace = fc.property(cases, ({ count, clients, size, side, isHealed, faults }) => {
       const healthy = { ...buildLayoutInput(count, clients, scope), ...buildParts(count, size) };
       const { groups } = withPartition(healthy, [side, healthy.ring.filter((id) => !side.includes(id))]);
-      const partition = isHealed ? { healedGroups: groups } : { groups };
+      const partition = isHealed ? { faintGroups: groups } : { groups };
       const failing = { ...healthy, ...faults, ...partition, ...(healthy.controller && { inSync: side }) };
       const before = listPlaces(size, healthy);
       // Lay out another cluster in between, so that remembering the last layout is not enough to pass.

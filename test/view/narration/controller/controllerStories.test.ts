@@ -60,7 +60,7 @@ describe("stories with a controller", () => {
       `"Writes are waiting for r2. | r2 is paused, but still in the in-sync set. The controller gives up on r2 after 33 s of silence. | Can r1 continue alone? | Skip ahead 20 s"`,
     );
     expect(formatStory(press(waiting.button))).toMatchInlineSnapshot(
-      `"r2 is paused. Writes continue. | Only r1 is in the in-sync set. A write is acknowledged with a single copy. | What will r2 know when it resumes? | Resume r2"`,
+      `"r2 is paused. Writes continue. | Only r1 is in the in-sync set. A write is acknowledged with a single copy. | What has r2 missed? | Resume r2"`,
     );
   });
 

@@ -252,6 +252,8 @@ describe("the partition panel", () => {
     await user.keyboard("p");
     const panel = within(await findPartitionPanel());
     await user.click(panel.getByRole("button", { name: "Leader alone" }));
+    expect(panel.queryByText(/^The side with/)).toBeNull();
+    await user.click(panel.getByRole("checkbox", { name: "Show what will happen" }));
     expect(
       panel.getByText("The side with r1 (1 of 3 replicas) can neither elect a leader nor acknowledge writes."),
     ).toBeVisible();
@@ -273,6 +275,17 @@ describe("the partition panel", () => {
       },
     ]);
     await waitFor(() => expect(screen.queryByRole("region", { name: "Partition the network" })).toBeNull());
+  });
+
+  it("previews the line on the stage until the panel closes", async () => {
+    const { user, session } = await renderApp();
+    const countLines = () => document.querySelectorAll(".stage-partition:not([display=none])").length;
+    await user.keyboard("p");
+    const panel = within(await findPartitionPanel());
+    await waitFor(() => expect(countLines()).toBe(1));
+    await user.click(panel.getByRole("button", { name: "Cancel" }));
+    await waitFor(() => expect(countLines()).toBe(0));
+    expect(session.commands).toEqual([]);
   });
 
   it("isolates the leader and its clients by default, using the stage's terms", async () => {

@@ -59,6 +59,8 @@ export interface StageUiState extends MessageUiState {
   readonly readsLogs: boolean;
   /** Past events that the narration still mentions, such as a healed partition. */
   readonly trace?: StageMarks | undefined;
+  /** The sides of a partition that the user is about to create. */
+  readonly plannedGroups?: StageMarks["healedGroups"];
   readonly reservedPlaces?: ReservedPlaces | undefined;
   readonly controllerAlias?: ControllerAlias | undefined;
   readonly drag?: ReplicaDrag | undefined;
@@ -95,7 +97,7 @@ export class ClusterFigure {
   readonly #wait: ReturnType<typeof createQuorumArcFigure> | undefined;
   readonly #controller: ReturnType<typeof createControllerFigure> | undefined;
   readonly #partitionFigure: ReturnType<typeof createPartitionFigure> | undefined;
-  readonly #healedFigure: ReturnType<typeof createPartitionFigure> | undefined;
+  readonly #faintFigure: ReturnType<typeof createPartitionFigure> | undefined;
   readonly #messages: MessageFigure;
   readonly #traffic = new TrafficEstimator();
   readonly #links: FigureSet<LinkLayout, ReturnType<typeof createLinkFigure>>;
@@ -133,7 +135,7 @@ export class ClusterFigure {
       ({ from, to }) => undirectedLinkKey(from, to),
       ({ from, to }) => createLinkFigure(links, labels, from, to),
     );
-    this.#healedFigure = lazyFeatures?.createPartitionFigure(svg, true);
+    this.#faintFigure = lazyFeatures?.createPartitionFigure(svg, true);
     this.#partitionFigure = lazyFeatures?.createPartitionFigure(svg);
     const clients = group("Clients");
     this.#clients = new FigureSet(
@@ -214,13 +216,13 @@ export class ClusterFigure {
   #buildInput(
     frame: Frame,
     size: StageSize,
-    { scope, trace, readsLogs, drag, reservedPlaces, following }: StageUiState,
+    { scope, trace, plannedGroups, readsLogs, drag, reservedPlaces, following }: StageUiState,
   ): StageInput {
     const faultyIds = frame.replicas.flatMap((replica) =>
       listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
     );
     const storyInput = {
-      healedGroups: trace?.healedGroups,
+      faintGroups: plannedGroups ?? trace?.healedGroups,
       lossReplicaId: trace?.lostWrites?.from,
       showsLogTerms: readsLogs,
       faultyIds,
@@ -258,7 +260,7 @@ export class ClusterFigure {
     this.#followingLayer = uiState.following?.createLayer(this.#nodes, layout);
     this.#regions?.draw(layout.regions);
     this.#partitionFigure?.draw(layout.partitionBoundary);
-    this.#healedFigure?.draw(layout.healedBoundary);
+    this.#faintFigure?.draw(layout.faintBoundary, uiState.plannedGroups === undefined ? 0.3 : 0.9);
     return layout;
   }
 

@@ -29,7 +29,7 @@ type DiskBadge = "quarantined" | "lies" | "damaged";
 /** All faults of a replica, the most important first. */
 export function listMachineFaults({
   alive,
-  status: { conditions, isQuarantined },
+  status: { conditions, isQuarantined, role },
   disk,
 }: Pick<ReplicaFrame, "alive" | "status" | "disk">): readonly MachineFault[] {
   const { paused, slowFactor, refusesWrites, clockOffset, clockDrift, extraDiskSync } = conditions;
@@ -39,7 +39,11 @@ export function listMachineFaults({
     quarantined: fault(isQuarantined && alive, "quarantined", "quarantined", "quarantined: its log is corrupt"),
     // Clock skew ranks above the remaining faults because elections and timestamps depend on the clock.
     clockOffset: fault(clock !== "", "clock", clock),
-    refusesWrites: fault(refusesWrites, "refuses", "rejects writes", "rejects replicated writes"),
+    // A leader gets its writes from clients, so the fault has no effect until it steps down.
+    refusesWrites:
+      role === "leader"
+        ? fault(refusesWrites, "refuses", "rejects if follower", "would reject replicated writes as a follower")
+        : fault(refusesWrites, "refuses", "rejects writes", "rejects replicated writes"),
     slowFactor: fault(slowFactor !== 1, "slow", `slow ×${slowFactor}`, `${slowFactor} times slower`),
     lies: fault(disk.isLying, "lying", "unsafe sync", "its disk reports syncs too early"),
     extraDiskSync: fault(

@@ -7,8 +7,8 @@ import { appendSvg, setVisible, writeAttributes, writeStyle } from "./domUpdates
 /** Gives each hatch pattern a unique id. */
 let patternCount = 0;
 
-/** A healed partition is drawn faintly. */
-export function createPartitionFigure(parent: Element, isHealed = false) {
+/** A healed or planned partition has only the hatching, without an edge. */
+export function createPartitionFigure(parent: Element, isFaint = false) {
   patternCount += 1;
   const hatchId = `stage-hatch-${patternCount}`;
   const pattern = appendSvg(appendSvg(parent, "defs"), "pattern", "", {
@@ -19,23 +19,24 @@ export function createPartitionFigure(parent: Element, isHealed = false) {
     height: 6,
   });
   appendSvg(pattern, "rect", "", { width: 2.2, height: 6 });
-  const element = appendSvg(parent, "g", "stage-partition", { opacity: isHealed ? 0.3 : undefined });
-  const solidParts = isHealed
+  const element = appendSvg(parent, "g", "stage-partition");
+  const solidParts = isFaint
     ? []
     : [appendSvg(element, "path", "stage-partition-edge"), appendSvg(element, "path", "stage-partition-ground")];
   const hatch = appendSvg(element, "path", "", { "stroke-opacity": 0.5 });
   writeStyle(hatch, "stroke", `url(#${hatchId})`);
 
-  const draw = (boundary: PartitionBoundary | undefined) => {
+  const draw = (boundary: PartitionBoundary | undefined, opacity?: number) => {
     setVisible(element, boundary !== undefined);
     if (boundary === undefined) return;
+    writeAttributes(element, { opacity });
     const { lines, marks, width } = boundary;
     const paths = [...lines, ...marks].map((line) =>
       line.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L"),
     );
     const d = paths.map((path) => `M${path}`).join("");
     for (const [index, part] of [...solidParts, hatch].entries())
-      writeAttributes(part, { d, "stroke-width": index === 0 && !isHealed ? width + PARTITION_EDGE_WIDTH : width });
+      writeAttributes(part, { d, "stroke-width": index === 0 && !isFaint ? width + PARTITION_EDGE_WIDTH : width });
   };
 
   return { draw };

@@ -1,4 +1,4 @@
-import type { ReactNode, Ref } from "react";
+import { type ReactNode, type Ref, useEffect, useState } from "react";
 import type { Address } from "../../../../base/ids.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -15,7 +15,7 @@ export interface PartitionFormProps {
 interface LayoutProps extends PartitionFormProps {
   /** The chosen sides. A partition needs at least two. */
   readonly groups: readonly (readonly Address[])[];
-  /** Sentences that say what each side could still do. */
+  /** Sentences that say what each side could still do. They are hidden at first, so that a class can predict them. */
   readonly forecast: readonly string[];
   /** The controls that choose the sides. */
   readonly children: ReactNode;
@@ -25,6 +25,10 @@ interface LayoutProps extends PartitionFormProps {
 export function PartitionFormLayout({ groups, forecast, confirmButton, onClose, children }: LayoutProps): ReactNode {
   const services = useServices();
   const isOneGroup = groups.length < 2;
+  const [showsForecast, setShowsForecast] = useState(false);
+  const { planPartition } = services.store.getState();
+  useEffect(() => planPartition(groups), [planPartition, groups]);
+  useEffect(() => () => planPartition(undefined), [planPartition]);
   const apply = async (): Promise<void> => {
     if (await dispatchCommand(services, { kind: "partition", groups })) onClose();
   };
@@ -32,11 +36,21 @@ export function PartitionFormLayout({ groups, forecast, confirmButton, onClose, 
     <>
       <div className="partition-choices">
         {children}
+        {forecast.length === 0 ? null : (
+          <label className="row tap-target">
+            <input
+              type="checkbox"
+              checked={showsForecast}
+              onChange={({ target }) => setShowsForecast(target.checked)}
+            />
+            Show what will happen
+          </label>
+        )}
         <div className="stack gap-1" role="status">
           {isOneGroup ? (
             <FieldError>A partition needs at least two sides.</FieldError>
           ) : (
-            forecast.map((sentence) => <p key={sentence}>{sentence}</p>)
+            showsForecast && forecast.map((sentence) => <p key={sentence}>{sentence}</p>)
           )}
         </div>
       </div>

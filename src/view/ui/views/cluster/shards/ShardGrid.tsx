@@ -203,6 +203,7 @@ export default function ShardGrid() {
   const config = useViewState((state) => state.config);
   const shops = useViewState((state) => state.clients);
   const previewedChange = useViewState((state) => state.previewedChange);
+  const plannedGroups = useViewState((state) => state.plannedGroups);
   const { isHidden, failingMachines, highlightPhaseOf, hasTwoSearches, hidesMoveMarks } = useLessonMarks();
   const isSettled = useViewState(areMovesSettled);
   const isSearching = useViewState((state) => selectUserSearch(state) !== undefined);
@@ -259,6 +260,7 @@ export default function ShardGrid() {
   const controller = summarizeController(sharded);
   const sides = findPartitionSides(sharded);
   const sideOf = (id: MachineId) => sides.findIndex((side) => side.includes(id));
+  const plannedSideOf = (id: MachineId) => plannedGroups?.findIndex((side) => side.includes(id));
   return (
     <section
       ref={field}
@@ -300,6 +302,7 @@ export default function ShardGrid() {
                   data-supposed={markedIds.includes(id) ? "" : undefined}
                   data-looked={highlightPhaseOf(id)}
                   data-wall={next !== undefined && sideOf(id) !== sideOf(next) ? "" : undefined}
+                  data-planned-wall={next !== undefined && plannedSideOf(id) !== plannedSideOf(next) ? "" : undefined}
                 >
                   <MachineHeader
                     machine={{

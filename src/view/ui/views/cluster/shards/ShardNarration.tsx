@@ -20,7 +20,7 @@ function selectSearchStory(state: ViewState): Story | undefined {
   if (state.resultStory !== undefined) return narrateShardResult(state, state.resultStory);
   const preview = selectListedPreview(state);
   const story = preview && narrateShardPreview(preview);
-  if (story !== undefined) return { ...selectShardedStory(state), ...story };
+  if (story !== undefined) return { ...selectShardedStory(state), outcome: undefined, ...story };
   const answer = isSearchOpen(state) && isShardOverview(state) ? selectSentQuery(state)?.answer : undefined;
   return answer !== undefined && answer.endedAt <= state.virtualNow ? narrateSilentShards(answer) : undefined;
 }

@@ -51,6 +51,7 @@ const OBSERVED_STATE_KEYS = [
   "lessonProgress",
   "layout",
   "panelCover",
+  "plannedGroups",
 ] as const;
 
 /** The code for zooming, which is not part of the page's first load. */
@@ -285,6 +286,7 @@ class StageController {
       following: feature,
       readsLogs: !showsProtocolMarks && progress === undefined && story?.showsLogTerms === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
+      plannedGroups: state.plannedGroups,
       trace: isRevealed ? story?.stageMarks : undefined,
     };
   }

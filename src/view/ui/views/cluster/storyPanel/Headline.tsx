@@ -1,6 +1,8 @@
 /** The story of the run as a headline: what happened, why, the next question, and a button that answers it. */
+
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { type Story, type StoryButton, selectStory } from "../../../../narration/selectStory.ts";
+import { formatStoryText } from "../../../../narration/storyPhrases.ts";
 import { useEqualViewState, useServices } from "../../../shared/hooks/appContext.ts";
 import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
 
@@ -21,8 +23,9 @@ function StepButton({
 
 /** The story of a run as a headline, with a button for the next step. */
 export function StoryHeadline({ story }: { readonly story: Story }) {
-  const { headline, reason, secondaryButton, causesButton, question, button, note } = story;
-  usePublishStory(story);
+  const reason = formatStoryText(story);
+  const { headline, secondaryButton, causesButton, question, button, note } = story;
+  usePublishStory({ ...story, reason });
   return (
     <div className="headline stack justify-start grow scroll-y">
       <h2 className="headline-sentence bold balanced">{headline}</h2>

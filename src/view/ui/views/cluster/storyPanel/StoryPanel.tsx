@@ -3,6 +3,7 @@ import "./steps.css";
 import type { ReactNode } from "react";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { type Story, type StoryButton, selectStory } from "../../../../narration/selectStory.ts";
+import { formatStoryText } from "../../../../narration/storyPhrases.ts";
 import { formatShortcut } from "../../../shared/actions/performAction.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
@@ -40,7 +41,8 @@ interface StoryLayoutProps {
 /** A story with its next step. On a phone, the sentence is above the stage and the button below it. */
 export function StoryLayout({ story, footer, fallback, isOfSearch = false }: StoryLayoutProps) {
   const services = useServices();
-  const { headline, reason, secondaryButton, causesButton, question, button: step, note, alternativeButton } = story;
+  const reason = formatStoryText(story);
+  const { headline, secondaryButton, causesButton, question, button: step, note, alternativeButton } = story;
   // Such a note only points to the search panel's tabs, which are in sight.
   const isNoteRedundant = isOfSearch && step === undefined && alternativeButton === undefined;
   const linkTo = (button: StoryButton | undefined, separator = " ") =>
@@ -50,7 +52,7 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
         <LinkButton onPress={() => performStoryAction(services, button.action)}>{button.label}</LinkButton>
       </>
     );
-  usePublishStory(fallback === undefined ? story : { headline, reason, warnsOfLoss: story.warnsOfLoss });
+  usePublishStory({ ...story, reason, question: fallback === undefined ? question : undefined });
   return (
     <section className="steps" aria-label="What happens" ref={keepTextFitted}>
       <div className="steps-narration">

@@ -514,6 +514,11 @@ describe("a machine fault", () => {
     expect(inside(figure(/^replica r1/), ".stage-fault")).toHaveAttribute("hidden");
   });
 
+  it("does not say that a leader rejects writes", async () => {
+    await renderStage({ frame: ill({ refusesWrites: true }, { status: { role: "leader" } }) });
+    expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent("rejects if follower");
+  });
+
   it("is only counted once two others are named", async () => {
     await renderStage({ frame: ill({ paused: true, slowFactor: 3, refusesWrites: true }) });
     expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent("paused, rejects writes, 1 more fault");
