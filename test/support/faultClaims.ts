@@ -188,7 +188,25 @@ const LINK_CLAIMS: readonly NarrationClaim[] = [
   ],
 ];
 
+const lags = (t: ClusterOracle, id: ReplicaId): boolean => t.member(id).conditions.applyDelay !== undefined;
+
 const MACHINE_CLAIMS: readonly NarrationClaim[] = [
+  about(
+    /^r\d applies writes (.*) late$/,
+    (t, id, time) => !t.isLeading(id) && formatDuration(t.member(id).conditions.applyDelay ?? ZERO) === time,
+  ),
+  about(/^r\d would lag behind, but is the leader$/, (t, id) => t.isLeading(id) && lags(t, id)),
+  about(/^What if r\d stops lagging$/, lags),
+  about(/^r\d has stopped lagging$/, (t, id) => !lags(t, id) && wasLast(t, "lag", id)),
+  [/^It applies new writes without a delay$/, (t) => !lags(t, target(t))],
+  [
+    /^A leader applies each write as soon as it is committed$|^It stores and confirms them without delay, but its reads see only applied writes$/,
+    (t) => !t.unled,
+  ],
+  [/^Only the writes that it coordinates are on time$/, (t) => t.unled],
+  about(/^A read that asks only r\d can be stale$/, (t, id) => lags(t, id) && t.config.readQuorum === 1),
+  [/^A read asks (\d) replicas, which can hide that$/, (t, [, count]) => t.config.readQuorum === Number(count)],
+  [/^What if a read asks only one$/, (t) => t.config.readQuorum > 1],
   about(
     /^r\d's disk confirms writes before they are safe$|^Clients cannot notice that while r\d keeps running$|^What if r\d crashes now$/,
     (t, id) => t.isAlive(id) && t.member(id).lyingDisk !== undefined,

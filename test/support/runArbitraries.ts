@@ -97,6 +97,7 @@ const verb: fc.Arbitrary<UntargetedCommand> = fc.oneof(
     offset: span(-600_000_000, 600_000_000),
     drift: fc.double({ min: -0.5, max: 1, noNaN: true }).map((value) => value + 0),
   }),
+  fc.record({ kind: fc.constant("lag" as const), delay: short }),
   fc.record({ kind: fc.constant("distance" as const), extra: short }),
   fc.record({ kind: fc.constant("disk" as const), syncTime: short, lies: fc.boolean() }),
 );

@@ -33,6 +33,7 @@ const CLAUSES: Partial<Record<Command["kind"], string>> = {
   wipe: "the disk of # was wiped",
   pause: "# was paused",
   slow: "# was slow",
+  lag: "# lagged behind",
   refuseWrites: "# rejected writes and fell behind",
   distance: "# was far away",
   corrupt: "a record on # was corrupted",

@@ -1,6 +1,8 @@
-/** The extra latency of a replica that was moved further away. Its local clients move with it. */
+/** The extra latency of a replica that lags behind, or that was moved further away with its local clients. */
+
 import { type Address, clientSlotOf, isClient, isReplica, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { addTime, type Micros, ZERO } from "../../base/units.ts";
+import type { Message } from "../protocol/network/messages.ts";
 import { currentHomeReplica } from "./membership.ts";
 import type { ClusterState } from "./state.ts";
 
@@ -22,4 +24,12 @@ export function extraLatencyBetween(state: ClusterState, from: Address, to: Addr
   return fromLocation === toLocation
     ? ZERO
     : addTime(extraLatencyOf(state, fromLocation), extraLatencyOf(state, toLocation));
+}
+
+/**
+ * Without a log, a replica applies a write by storing it, so a lagging replica takes in other replicas' writes late.
+ * Their messages stay in flight meanwhile, where every checker sees them, and hold up no other message on the link.
+ */
+export function findStoreDelay({ replicas }: ClusterState, to: Address, { kind }: Message): Micros {
+  return (kind === "store" && isReplica(to) ? replicas[slotOf(to)]?.conditions.applyDelay : undefined) ?? ZERO;
 }

@@ -232,6 +232,8 @@ function validateValues(config: RunConfig, command: Command): Problem {
         : checkDurationRange("lasts", "The pause", command.lasts, limitsOf(config).pause);
     case "slow":
       return validateSlowFactor(command.factor);
+    case "lag":
+      return checkDurationRange("delay", "The lag", command.delay, LIMITS.applyDelay);
     case "clock":
       return validateClock(config, command);
     case "disk":

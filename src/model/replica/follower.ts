@@ -1,11 +1,11 @@
 /** The follower's side of replication: the consistency check and the repair of diverged logs (Raft section 5.3). */
 import { type LogIndex, logIndex, type ReplicaId, term } from "../../base/ids.ts";
-import { maxTime } from "../../base/units.ts";
+import { maxTime, minTime, NEVER } from "../../base/units.ts";
 import type { AppendEntries } from "../protocol/network/messages.ts";
 import { BLANK_SNAPSHOT_INDEX, type Entry } from "../protocol/replication/log.ts";
 import { finishCatchUp } from "./catchUp.ts";
 import { applyCommitted, undoFrom } from "./commit.ts";
-import { firstIndexOfTerm, lastLogIndex, termAt } from "./log.ts";
+import { entryAt, firstIndexOfTerm, lastLogIndex, termAt } from "./log.ts";
 import { endQuarantine } from "./snapshots.ts";
 import { usesPipelinedSnapshots } from "./snapshotTransfer.ts";
 import { appendEntries, removeEntriesFrom, report, type StepContext, send } from "./stepContext.ts";
@@ -91,8 +91,11 @@ export function handleAppendEntries(context: StepContext, leader: ReplicaId, req
     state.commitIndex = logIndex(commitIndex);
     applyCommitted(context);
   }
-  if (state.lastApplied >= request.leaderCommit) {
-    state.freshAt = maxTime(state.freshAt, request.freshAt);
+  if (state.commitIndex >= request.leaderCommit) {
+    // A lagging replica's data is complete only up to the first entry that it has not applied.
+    const delayedEntry =
+      state.lastApplied < request.leaderCommit ? entryAt(state.log, state.lastApplied + 1) : undefined;
+    state.freshAt = maxTime(state.freshAt, minTime(request.freshAt, delayedEntry?.appendedAt ?? NEVER));
     finishCatchUp(context);
   }
   endQuarantine(context);

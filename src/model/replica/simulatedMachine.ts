@@ -57,6 +57,8 @@ function isOccupied(state: MachineState, at: Micros): boolean {
 
 function changeConditions(state: MachineState, conditions: FaultConditions, at: Micros): readonly Effect[] {
   const hasResumed = state.conditions.paused && !conditions.paused;
+  // A shorter lag makes entries overdue, and their timer must not fire in the past.
+  if (conditions.applyDelay !== state.conditions.applyDelay) state.busyUntil = maxTime(state.busyUntil, at);
   state.conditions = conditions;
   const { indexRebuild } = state;
   if (indexRebuild !== undefined) indexRebuild.progress = applyPause(indexRebuild.progress, conditions.paused, at);

@@ -169,6 +169,8 @@ const commands: readonly Command[] = [
   { kind: "resume", replicaId: r1 },
   { kind: "slow", replicaId: r1, factor: 5 },
   { kind: "slow", replicaId: r1, factor: 1 },
+  { kind: "lag", replicaId: r1, delay: millis(1_000) },
+  { kind: "lag", replicaId: r1, delay: millis(0) },
   { kind: "refuseWrites", replicaId: r1 },
   { kind: "acceptWrites", replicaId: r1 },
   { kind: "clock", replicaId: r1, offset: millis(1_000), drift: 0.2 },

@@ -6,6 +6,7 @@ import { ZERO } from "../../../base/units.ts";
 import { LAST_LABEL } from "../../../model/protocol/commands.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import type { FaultKind } from "../../../model/protocol/faults/faultTable.ts";
+import { DEFAULT_APPLY_DELAY } from "../../../model/protocol/faults/slowdown.ts";
 import { MAX_SHARDS } from "../../../model/protocol/shards/shards.ts";
 import { indexShape, leaderlessShape, membershipShape } from "../config/clusterOptions.ts";
 import { qualityShape } from "../config/networkSchema.ts";
@@ -197,6 +198,8 @@ export const actionCodec = unionCodec(
     replicaAction("pause", { lasts: optionalField(durationCodec) }),
     replicaAction("resume", {}),
     replicaAction("slow", { factor: numberInLimit(LIMITS.slowFactor) }),
+    /** The replica applies other replicas' writes `delay` late. A delay of 0 ends the lag. */
+    replicaAction("lag", { delay: withDefault(durationCodec, DEFAULT_APPLY_DELAY) }),
     replicaAction("refuseWrites", {}),
     replicaAction("acceptWrites", {}),
     replicaAction("clock", {

@@ -23,7 +23,7 @@ import { addOutageSpan, type OutageHistory, type OutageSpan } from "./outageHist
 /** Without a failure, the timeline shows a wait only if it is this long, and well above the previous latency. */
 const MIN_NOTABLE_WAIT = millis(200);
 
-const LATENCY_FAULTS: ReadonlySet<FaultKind> = new Set(["slow", "distance", "disk"]);
+const LATENCY_FAULTS: ReadonlySet<FaultKind> = new Set(["slow", "lag", "distance", "disk"]);
 const DISRUPTING_FACTS: ReadonlySet<ClusterEvent["fact"]["kind"]> = new Set([
   "becameLeader",
   "transferStarted",

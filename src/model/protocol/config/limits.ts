@@ -32,6 +32,8 @@ export const LIMITS = {
   restartTime: { min: millis(1), max: seconds(3_600) },
   /** Factor for a slow replica. An even slower replica behaves as if it was paused. */
   slowFactor: { min: 1, max: 1_000 },
+  /** Time by which a lagging replica applies writes late. */
+  applyDelay: { min: ZERO, max: seconds(60) },
   /** Time by which a clock is ahead or behind. */
   clockError: { min: ZERO, max: YEAR },
   /** Share by which a clock is fast, or slow if it is below zero. */

@@ -18,6 +18,8 @@ export type ReplicaCommand =
   | { readonly kind: "resume"; readonly replicaId: ReplicaId }
   /** Makes the replica's work take `factor` times as long; 1 makes it healthy again. */
   | { readonly kind: "slow"; readonly replicaId: ReplicaId; readonly factor: number }
+  /** Makes the replica apply other replicas' writes `delay` late, while it answers reads as usual; 0 ends that. */
+  | { readonly kind: "lag"; readonly replicaId: ReplicaId; readonly delay: Micros }
   | { readonly kind: "refuseWrites"; readonly replicaId: ReplicaId }
   | { readonly kind: "acceptWrites"; readonly replicaId: ReplicaId }
   | { readonly kind: "clock"; readonly replicaId: ReplicaId; readonly offset: Micros; readonly drift: number }
@@ -124,6 +126,7 @@ export const FAULTS: Readonly<
   },
   resume: { target: "machine", effect: "none", repair: undefined, from: ["paused"] },
   slow: { target: "machine", effect: "none", repair: { kind: "slow", factor: 1 } },
+  lag: { target: "replica", effect: "none", repair: { kind: "lag", delay: ZERO } },
   refuseWrites: { target: "replica", effect: "stall", repair: { kind: "acceptWrites" } },
   acceptWrites: { target: "replica", effect: "none", repair: undefined },
   clock: { target: "machine", effect: "none", repair: { kind: "clock", offset: ZERO, drift: 0 } },

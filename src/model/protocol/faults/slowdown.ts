@@ -4,6 +4,9 @@ import { hasLeader } from "../config/clusterTraits.ts";
 import type { RunConfig } from "../config/config.ts";
 import { LIMITS } from "../config/limits.ts";
 
+/** How late a replica that lags behind applies writes, unless the user chooses a delay. */
+export const DEFAULT_APPLY_DELAY = millis(1_000);
+
 /** Virtual time for one message on a slow replica if `processingCost` is 0, before `slowFactor` multiplies it. */
 export const SLOW_COST: Micros = millis(1);
 

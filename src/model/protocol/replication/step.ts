@@ -12,7 +12,7 @@ import type { Message } from "../network/messages.ts";
 import type { DiskChange } from "./log.ts";
 
 /** The timers of a replica, in the order in which they fire at one instant. Raft has no `upkeep`. */
-export type TimerKind = "index" | "release" | "work" | "election" | "heartbeat" | "upkeep" | "refresh";
+export type TimerKind = "index" | "release" | "work" | "election" | "heartbeat" | "upkeep" | "refresh" | "apply";
 
 /** The faults that affect a replica. They reach it without a message. */
 export interface FaultConditions {
@@ -20,6 +20,8 @@ export interface FaultConditions {
   readonly paused: boolean;
   /** Factor by which the replica's work takes longer; 1 is healthy. */
   readonly slowFactor: number;
+  /** Time by which the replica applies other replicas' writes late; absent while it does not lag. */
+  readonly applyDelay?: Micros;
   /** True for a wrong configuration that goes unnoticed: the replica refuses entries, but still votes. */
   readonly refusesWrites: boolean;
   /** Time by which the replica's clock is ahead of true time, at time `clockSince`. */
@@ -59,6 +61,7 @@ interface ConditionTraits {
 const CONDITION_TRAITS: Readonly<Record<keyof FaultConditions, ConditionTraits>> = {
   paused: { impairsWrites: true, staysWithReplica: false },
   slowFactor: { impairsWrites: true, staysWithReplica: false },
+  applyDelay: { impairsWrites: true, staysWithReplica: true },
   refusesWrites: { impairsWrites: true, staysWithReplica: true },
   clockOffset: { impairsWrites: false, staysWithReplica: false },
   clockDrift: { impairsWrites: false, staysWithReplica: false },

@@ -157,6 +157,8 @@ function describeRandomFaultCommand(command: Command): string | undefined {
       return `${replicaName} resumes`;
     case "isolate":
       return `${replicaName} is isolated`;
+    case "lag":
+      return `${replicaName} ${command.delay === 0 ? "stops lagging" : "lags behind"}`;
     case "slow":
       return command.factor === 1 ? `${replicaName} is back to full speed` : `${replicaName} is slow`;
     default:

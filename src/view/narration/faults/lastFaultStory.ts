@@ -49,7 +49,7 @@ const MESSAGE_STORIES: Readonly<Record<Extract<Command, { kind: "message" }>["ac
 /** Commands that other stories cover, or that leave nothing to explain. */
 type CommandWithoutFaultStory =
   | Exclude<Command["kind"], FaultKind>
-  | ("crash" | "restart" | "wipe" | "pause" | "resume" | "slow" | "acceptWrites" | "distance" | "isolate")
+  | ("crash" | "restart" | "wipe" | "pause" | "resume" | "slow" | "lag" | "acceptWrites" | "distance" | "isolate")
   | ("promote" | "transfer" | "timeOut" | "removeReplica" | "replaceReplica" | "forceNewCluster")
   | ("crashController" | "restartController" | "pauseController" | "resumeController")
   | ("partition" | "heal" | "restore");
@@ -94,6 +94,8 @@ function describePastFault(context: StoryContext, { command, at, replica, leader
       headline: `${replicaName} was paused for ${formatDuration(command.lasts)}.`,
       reason: "Its messages waited until it resumed.",
     };
+  if (command.kind === "lag" && command.delay === 0)
+    return { headline: `${replicaName} has stopped lagging.`, reason: "It applies new writes without a delay." };
   if (command.kind === "timeOut")
     return {
       headline: `${replicaName}'s election timer fired early.`,

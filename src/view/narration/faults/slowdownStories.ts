@@ -24,6 +24,7 @@ import {
 } from "../storyPhrases.ts";
 import type { Story, StoryButton } from "../storyTypes.ts";
 import { describeStalledClients } from "../writes/writeAccessText.ts";
+import { narrateLag } from "./lagStory.ts";
 
 type Link = readonly [Address, Address];
 
@@ -175,10 +176,10 @@ export function offerNormalSpeed(context: StoryContext): StoryButton | undefined
   return first && createCommandButton("Restore normal speed", first, ...otherCommands);
 }
 
-/** Returns undefined if nothing is slow, or was until recently. Omit `leader` in a leaderless cluster. */
+/** Returns undefined if nothing lags, is slow, or was slow until recently. Omit `leader` in a leaderless cluster. */
 export function narrateSlowdown(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
   const button = offerNormalSpeed(context);
-  if (button === undefined) return narrateRestoredSpeed(context);
+  if (button === undefined) return narrateLag(context, leader) ?? narrateRestoredSpeed(context);
   const slow = context.health.liveReplicas.filter(isSlow);
   const links = findSlowLinks(context);
   const baseStory =

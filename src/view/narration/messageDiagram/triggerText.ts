@@ -11,6 +11,7 @@ const TIMER_DESCRIPTIONS = {
   heartbeat: "sends heartbeats",
   index: "starts or ends a rebuild of its search index",
   refresh: "refreshes its search index",
+  apply: "applies delayed writes",
   upkeep: "checks its pending requests",
   work: "resumes queued work",
   release: "finishes processing or a disk sync",

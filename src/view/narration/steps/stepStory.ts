@@ -61,6 +61,8 @@ function narrateTraffic(context: StepContext): Sentences {
   const details = [refusal, ...describeObstacles(step)];
   if (received === undefined) {
     if (queued !== undefined) return [`${actorName} is ${queued}, and queues the command.`];
+    if (timer === "apply")
+      return [`${actorName} applies a committed entry late.`, `${actorName} lags behind.`, ...sendingTexts];
     const isRetry = actor !== undefined && isClient(actor) && !isNewRequest && sent.length > 0;
     const cause =
       timer === "heartbeat"

@@ -90,6 +90,12 @@ export const FAULT_DISPLAY: { readonly [Kind in FaultKind]: FaultDisplay<Kind> }
     text: (name, { factor }) =>
       factor === 1 ? `${name} is back to full speed` : `You made ${name} ${factor} times slower`,
   },
+  lag: {
+    mark: "settings",
+    noun: "a lagging replica",
+    text: (name, { delay }) =>
+      delay === 0 ? `You ended ${name}'s lag` : `You made ${name} lag ${formatDuration(delay)} behind`,
+  },
   refuseWrites: {
     mark: "settings",
     noun: "a replica that rejects writes",

@@ -41,6 +41,7 @@ const ACTIONS: readonly (readonly [verb: string, options: object, other?: object
   ["pauseController", {}],
   ["refuseWrites", R2],
   ["slow", { ...R2, factor: 3 }, { ...R2, factor: 5 }],
+  ["lag", R2, { ...R2, delay: "2s" }],
   ["clock", { ...R2, offset: "1s" }, { ...R2, drift: 0.1 }],
   ["disk", { ...R2, syncTime: "5ms" }, { ...R2, syncTime: "9ms", lies: true }],
   ["distance", { ...R2, extra: "20ms" }, { ...R2, extra: "40ms" }],

@@ -7,7 +7,7 @@ import type { FaultConditions } from "../../../../model/protocol/replication/ste
 import { formatPercent } from "../../../store/format.ts";
 
 export interface MachineFault {
-  readonly kind: "paused" | "quarantined" | "slow" | "refuses" | "lying" | "slowDisk" | "damaged" | "clock";
+  readonly kind: "paused" | "quarantined" | "slow" | "lag" | "refuses" | "lying" | "slowDisk" | "damaged" | "clock";
   /** A text of two or three words for the stage. */
   readonly label: string;
   /** The text for screen readers. */
@@ -32,7 +32,8 @@ export function listMachineFaults({
   status: { conditions, isQuarantined, role },
   disk,
 }: Pick<ReplicaFrame, "alive" | "status" | "disk">): readonly MachineFault[] {
-  const { paused, slowFactor, refusesWrites, clockOffset, clockDrift, extraDiskSync } = conditions;
+  const { paused, slowFactor, refusesWrites, clockOffset, clockDrift, extraDiskSync, applyDelay = ZERO } = conditions;
+  const lagText = formatDuration(applyDelay);
   const clock = describeClockFault(clockOffset, clockDrift);
   const badges: Record<Exclude<keyof FaultConditions, WithoutBadge> | DiskBadge, readonly MachineFault[]> = {
     paused: fault(paused && alive, "paused", "paused"),
@@ -44,6 +45,7 @@ export function listMachineFaults({
       role === "leader"
         ? fault(refusesWrites, "refuses", "rejects if follower", "would reject replicated writes as a follower")
         : fault(refusesWrites, "refuses", "rejects writes", "rejects replicated writes"),
+    applyDelay: fault(applyDelay > 0 && role !== "leader", "lag", `lags ${lagText}`, `applies writes ${lagText} late`),
     slowFactor: fault(slowFactor !== 1, "slow", `slow ×${slowFactor}`, `${slowFactor} times slower`),
     lies: fault(disk.isLying, "lying", "unsafe sync", "its disk reports syncs too early"),
     extraDiskSync: fault(
@@ -72,6 +74,7 @@ export const FAULT_ICONS: Readonly<Record<MachineFault["kind"], string>> = {
   quarantined: "M0-7V2M0 5.5V6.5",
   refuses: "M-6 0a6 6 0 1 0 12 0a6 6 0 1 0-12 0M-3 0H3",
   slow: "M-5-6H5L-5 6H5Z",
+  lag: "M-1-5L-6 0L-1 5M6-5L1 0L6 5",
   lying: "M-6-4a6 2.5 0 1 0 12 0a6 2.5 0 1 0-12 0V4a6 2.5 0 0 0 12 0V-4M-7 7L7-7",
   slowDisk: "M-6-4a6 2.5 0 1 0 12 0a6 2.5 0 1 0-12 0V4a6 2.5 0 0 0 12 0V-4",
   damaged: "M1-7L-3-1L3 1L-1 7",

@@ -1,10 +1,10 @@
-/** A replica's menu: kill, isolate, slow down, inspect and search, with every other action under More. */
+/** A replica's menu: kill, isolate, slow down, lag, inspect and search, with every other action under More. */
 
 import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
 import { createKillCommand } from "../../../../../model/protocol/commands.ts";
 import type { ReplicaCommand } from "../../../../../model/protocol/faults/faultTable.ts";
-import { chooseSlowFactor } from "../../../../../model/protocol/faults/slowdown.ts";
+import { chooseSlowFactor, DEFAULT_APPLY_DELAY } from "../../../../../model/protocol/faults/slowdown.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { openInspector } from "../../../../controllers/inspection/inspector.ts";
 import { buildReplicaMembershipItems } from "../../../../controllers/membership/membershipMenu.ts";
@@ -88,6 +88,7 @@ export function buildReplicaMenu(
       ...(replica.alive ? [] : dropSentMessagesEntries(replicaId, frame)),
       ...(isIsolated ? healEntries : isolateEntries),
       ...slowDownEntries(replica, state),
+      ...lagEntries(replica),
       ...(selectSupports(state, "timeOut") ? [timeOutEntry(replica, state)] : []),
       ...panelEntries(inspectEntry, searchEntry),
     ],
@@ -124,9 +125,16 @@ function slowDownEntries(
   return [{ id: "slowDown", name: "Slow down", perform }];
 }
 
+function lagEntries({ replicaId, alive, role, conditions }: ReplicaSummary): MenuGroup {
+  if (conditions.applyDelay !== undefined)
+    return [commandMenuEntry("stopLag", "Stop lagging", { kind: "lag", replicaId, delay: ZERO })];
+  if (!alive || role === "leader") return [];
+  return [commandMenuEntry("lag", "Lag behind", { kind: "lag", replicaId, delay: DEFAULT_APPLY_DELAY })];
+}
+
 /** The commands whose entries are outside the Process submenu. */
 type NonProcessCommand =
-  | ("restart" | "isolate" | "distance" | "disk" | "corrupt" | "wipe" | "clock")
+  | ("restart" | "isolate" | "lag" | "distance" | "disk" | "corrupt" | "wipe" | "clock")
   | ("promote" | "transfer" | "timeOut" | "removeReplica" | "replaceReplica" | "forceNewCluster");
 
 function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusal }: ClusterKindText): MenuGroup {

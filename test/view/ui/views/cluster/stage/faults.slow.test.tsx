@@ -63,6 +63,7 @@ describe("a replica's menu", () => {
       "Kill",
       "Isolate",
       "Slow down",
+      "Lag behind",
       "Time out now",
       "Inspect",
       "Search here",
@@ -76,7 +77,16 @@ describe("a replica's menu", () => {
   ])("can both isolate and heal a replica that is %s", async (_, peers, first, other, kind) => {
     const { user, session } = await renderStage({ frame: { ...healthyTrio, disconnectedLinks: cutFrom(...peers) } });
     await user.click(figure(/^replica r2/));
-    expect(await listEntries()).toEqual(["Kill", first, "Slow down", "Time out now", "Inspect", "Search here", "More"]);
+    expect(await listEntries()).toEqual([
+      "Kill",
+      first,
+      "Slow down",
+      "Lag behind",
+      "Time out now",
+      "Inspect",
+      "Search here",
+      "More",
+    ]);
     await chooseMenuItem(user, "More", other);
     expect(session.commands).toMatchObject([{ kind }]);
   });
