@@ -1,6 +1,8 @@
 // Tests the `itemSteps` query against the chronicle of the same run.
+
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../src/base/assert.ts";
+import { deepEqual } from "../../src/base/equality.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { type Micros, seconds } from "../../src/base/units.ts";
 import type { ItemSteps } from "../../src/model/protocol/following/itemSteps.ts";
@@ -33,7 +35,11 @@ describe("the steps of an item", () => {
     await walk.wait(1_000);
     const { steps, messages, now } = await ask(walk);
     const chronicle = await walk.session.query("chronicle", { from: seconds(2), to: now, limit: 100_000 });
-    expect(steps.at(-1)?.step).toEqual(walk.item.step);
+    // Only replies that nobody waits for come after the last stop.
+    const lastStop = steps.findLastIndex(({ step }) => deepEqual(step, walk.item.step));
+    expect(lastStop).toBeGreaterThan(0);
+    for (const { step } of steps.slice(lastStop + 1))
+      expect(step).toMatchObject({ received: { role: expect.stringMatching(/^(stored|answer)$/) }, sent: [] });
     expect(steps.filter(({ step }) => step.kind === "fault").length).toBeGreaterThan(0);
     const positions = steps.map(({ id }) => chronicle.events.findIndex((event) => event.id === id));
     expect(positions).toEqual([...new Set(positions)].toSorted((a, b) => a - b));

@@ -41,7 +41,7 @@ const READ = new RegExp(`^${NAMES} read ${ANSWER} (?:from|through) ${NAMES}`);
 
 /** These sentences state a rule or repeat the user's command, and claim nothing more about the run. */
 const RULES =
-  /^(You |Only the leader|Only a write that was already|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator compares|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
+  /^(You |Only the leader|Only a write that was already|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator (compares|passes)|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|A client does not wait|A majority is enough|\w+ keeps trying|\w+ answers once|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
 
 export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const dataset = datasetByName(first.config.workload.dataset);
@@ -57,6 +57,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const asked = new Map<number, number>();
   const acknowledged: { at: number; price: string; version: Version; requestId: number }[] = [];
   const repaired = new Set<Address>();
+  const readTargets = new Set<Address>();
   const note = (actor: Address, effects: readonly object[], flight: InFlightMessage | undefined) => {
     last = {
       actor,
@@ -82,7 +83,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     },
     client: (actor, { effects, at }, flight) => {
       note(actor, effects, flight);
-      for (const { message } of last.sent) {
+      for (const { to, message } of last.sent) {
+        if (message.kind === "readRequest") readTargets.add(to);
         if (message.kind === "readRequest" && !asked.has(message.requestId)) asked.set(message.requestId, at);
         if (message.kind === "writeRequest" && isOwn(message) && message.operation.kind === "delete")
           deletes.add(message.requestId);
@@ -304,8 +306,30 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       everyone().some((one) => !shows(one, "nothing")) &&
       state.replicas.every(({ disk }) => (disk.leaderlessDisk?.versions.get(id) ?? []).every(({ item }) => item)),
     "It already has #": (value) => holds(actor(), value),
-    "@ is paused or busy, so any reply has to wait": (who) =>
-      member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,
+    "@ is paused, so any reply has to wait": (who) => member(find(who)).conditions.paused,
+    "@ (?:is|are) slow(?:, so any reply has to wait)?": (names) =>
+      all(names, (one) => member(one).conditions.slowFactor > 1),
+    "@ lags .* behind": (who) => member(find(who)).conditions.applyDelay !== undefined,
+    "@ hears of the commit, but does not apply # yet": (who, value) => logged(find(who)).includes(parsePrice(value)),
+    "@ has no answer from @, and asks @": (from, silent, to) =>
+      sends(from, to, ({ kind }) => kind === "readRequest") && readTargets.has(find(silent)),
+    "@ was asked first": (who) => readTargets.has(find(who)),
+    "The (session|monotonic) policy makes .*|A (linearizable|quorum) read waits .*": (a, b) =>
+      state.config.cluster.readPolicy === (a || b),
+    "Bounded staleness makes .*": () => state.config.cluster.readPolicy === "bounded",
+    "Under this read policy, only the leader answers": () => state.config.cluster.readPolicy === "leader",
+    "(?:Sync|The acknowledgement) needs all (\\d) copies, so @ still waits for @": (count, who, names) => {
+      const leader = assertDefined(replicas.get(member(find(who)).id), "the leader");
+      const index = entries(find(who)).findLast((one) => writtenPrice(one.operation) === parsePrice(it))?.index ?? 0;
+      return (
+        Number(count) === state.replicas.length &&
+        (isVague(it) ||
+          all(
+            names,
+            (one) => "peers" in leader && leader.peers.some((peer) => peer.id === one && peer.matchIndex < index),
+          ))
+      );
+    },
     "@ read % (?:from|through) @(, missing its own write|, which is stale)?": (client, text, by, stale) =>
       listAnswers(client, text, by).some(({ isStale }) => text === "nothing" || isStale === Boolean(stale)),
     "# was acknowledged before this read began, so the answer is stale": (value) =>
@@ -342,7 +366,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       isAcknowledged(value) &&
       (isVague(value) || everyone().filter((one) => holds(one, value)).length === Number(count)),
     "@ ha(?:s|ve) not applied it": (names) => all(names, (one) => isVague(it) || !shows(one, it)),
-    "It is missing on @": (names) => all(names, (one) => isVague(it) || !shows(one, it)),
+    "# is missing on @": (_, names) => all(names, (one) => isVague(it) || !shows(one, it)),
     "# was acknowledged, but is at risk": (value) =>
       isAmong(value, [...losses().pending, ...listStrandedWrites(state, monitorOf(state).truth, losses())]),
     "The new leader lacks it": () => everyone().some((one) => member(one).status.role === "leader" && lacks(one, it)),

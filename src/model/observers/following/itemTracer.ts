@@ -2,6 +2,7 @@
  * Observes a cluster event by event, and finds the steps of one item. Observers are called before an
  * event's effects, so an event is examined only when the next one begins or the trace is read.
  */
+
 import { deepEqual } from "../../../base/equality.ts";
 import { type Address, type ClientId, type LogIndex, type ReplicaId, slotOf } from "../../../base/ids.ts";
 import { addTime, type Micros, NEVER, ZERO } from "../../../base/units.ts";
@@ -35,7 +36,8 @@ import { type MessageEvent, trackDelivery, trackLoss, trackSending } from "./mes
 import { trackAfterRead, trackOperations } from "./operationTracking.ts";
 import { StepLog } from "./stepLog.ts";
 import { findPeriodStart } from "./tracingSchedule.ts";
-import { isOlderThan, resolveItem } from "./versionRecords.ts";
+import { isReply, isUnawaitedReply } from "./unawaitedReplies.ts";
+import { isOlderThan, resolveItem, type VersionRecord } from "./versionRecords.ts";
 
 type Flights = readonly (InFlightMessage | LostMessage)[];
 
@@ -82,6 +84,8 @@ export class ItemTracer {
   readonly #log: StepLog;
   readonly #status: StatusTracker;
   #openEvent: OpenEvent | undefined;
+  /** The write whose loss the open event of a replica has decided. */
+  #lostRecord: VersionRecord | undefined;
 
   /** Without `saved`, the run must not have begun. A dormant `saved` may stem from an earlier period. */
   constructor(cluster: LocalCluster, id: string, listWakeTimes: () => readonly Micros[], saved?: SavedTrace) {
@@ -113,12 +117,14 @@ export class ItemTracer {
     const step = openEvent?.examine(openEvent.flights);
     if (openEvent === undefined || step === undefined || this.dormantUntil > openEvent.position.at) return trace;
     const position = { ...openEvent.position, isFault: step.kind === "fault" };
-    // A seek cannot stop between the commands of one instant.
-    if (!deepEqual(trace.steps.get(trace.stepCount), position)) trace.stepCount += 1;
-    setBounded(trace.steps, trace.stepCount, position, MAX_REMEMBERED_STEPS);
-    trace.step = step;
-    trackAfterRead(trace, step);
-    trace.hasLaterFault = false;
+    if (!isUnawaitedReply(trace, step)) {
+      // A seek cannot stop between the commands of one instant.
+      if (!deepEqual(trace.steps.get(trace.stepCount), position)) trace.stepCount += 1;
+      setBounded(trace.steps, trace.stepCount, position, MAX_REMEMBERED_STEPS);
+      trace.step = step;
+      trackAfterRead(trace, step);
+      trace.hasLaterFault = false;
+    }
     const { id, received, flights } = openEvent;
     const copies = [...trace.replicas].map(([replicaId, { disk }]) => ({ ...disk.copy, replicaId }));
     const recorded = { id, at: position.at, step, status: this.#status.read(), copies };
@@ -232,7 +238,11 @@ export class ItemTracer {
     replica.lastApplied = lastApplied;
     const isLeader = role === "leader";
     const isQueued = member.conditions.paused || queueDelay > 0;
-    const hasBecomeLeader = effects.some((effect) => effect.kind === "report" && effect.event.kind === "becameLeader");
+    const events = effects.flatMap((effect) => (effect.kind === "report" ? effect.event : []));
+    const hasBecomeLeader = events.some(({ kind }) => kind === "becameLeader");
+    // A write counts as at risk for as long as a leader serves it.
+    const hasResigned = events.some((event) => event.kind === "steppedDown" && event.was === "leader");
+    this.#lostRecord = hasResigned ? diskBefore.visibleRecords.find(({ loss }) => loss === "lost") : undefined;
     this.#begin(replicaId, flight, (flights) => {
       const diskAfter = mayChange ? this.#readDisk(member, lastApplied) : diskBefore;
       replica.disk = diskAfter;
@@ -245,12 +255,15 @@ export class ItemTracer {
       const sentEvents = this.#trackSending(flights);
       const newEvents = [received ?? [], sentEvents].flat().filter(({ isFirstOfKind }) => isFirstOfKind);
       const hasChanged = !deepEqual(diskBefore.copy, diskAfter.copy);
-      if (newEvents.length === 0 && !hasChanged && !(hasBecomeLeader && this.#isUnfinished())) return undefined;
+      const isRoutine = newEvents.length === 0 && !hasChanged && !(hasBecomeLeader && this.#isUnfinished());
+      const lostWrite = this.#lostRecord && trace.operations.get(this.#lostRecord.requestId)?.operation;
+      const lostVersion = lostWrite?.kind === "write" && !lostWrite.isBackground ? lostWrite.version : undefined;
+      if (isRoutine && lostVersion === undefined) return undefined;
       const isTruncated = changes.some(({ kind }) => kind === "truncate");
       const rolledBack = diskBefore.entries
         .filter(({ record }) => isTruncated && !diskAfter.entries.some((entry) => entry.record === record))
         .map(({ record }) => record.version);
-      const step: ItemStep = {
+      const step: ReplicaStep = {
         ...{ kind: "replica", replicaId, isLeader, hasBecomeLeader, isQueued, rolledBack },
         rejection: findRejection(flight, effects),
         ...{
@@ -260,6 +273,7 @@ export class ItemTracer {
           sent: toMessages(sentEvents),
         },
       };
+      if (isRoutine && lostVersion !== undefined) return { ...step, received: undefined, sent: [], lostVersion };
       if (!this.#isBackground(toMessages(newEvents), diskBefore, diskAfter)) return step;
       trackAfterRead(trace, { ...step, received: undefined });
       return undefined;
@@ -290,8 +304,9 @@ export class ItemTracer {
     const doCopiesDiffer = copies.some(
       ({ applied, logged }) => logged.length > 0 || !deepEqual(applied, copies[0]?.applied),
     );
+    const isTravelling = [...flights.values()].some(({ message }) => !isReply(message));
     return foregroundOperations.some(
-      ({ operation }) => doCopiesDiffer || flights.size > 0 || operation.outcome === "pending",
+      ({ operation }) => doCopiesDiffer || isTravelling || operation.outcome === "pending",
     );
   }
 
@@ -312,7 +327,9 @@ export class ItemTracer {
       const record = this.#trace.records.findLast(({ requestId }) => requestId === fact.requestId);
       if (record === undefined) return;
       record.isAcknowledged = true;
-      if (fact.kind === "writeLost") record.loss = "lost";
+      if (fact.kind !== "writeLost") return;
+      record.loss = "lost";
+      this.#lostRecord = record;
     }
   }
 

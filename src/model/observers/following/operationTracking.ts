@@ -2,7 +2,7 @@
 
 import { assertDefined } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
-import { type ClientId, clientSlotOf, isReplica } from "../../../base/ids.ts";
+import { type ClientId, clientSlotOf, isReplica, type ReplicaId } from "../../../base/ids.ts";
 import type { ClientRequest } from "../../client/state.ts";
 import type { ClientEffect } from "../../client/stepContext.ts";
 import type { ClusterState } from "../../cluster/state.ts";
@@ -113,6 +113,11 @@ function applyEvent(
     : operation;
 }
 
+function redirectOperation(operation: ItemRead | SentWrite, replicaId: ReplicaId): ItemRead | SentWrite {
+  if (operation.kind === "write") return { ...operation, replicaId };
+  return { ...operation, replicaId, asked: [...(operation.asked ?? []).filter((id) => id !== replicaId), replicaId] };
+}
+
 /** Returns the operation that the client's event began or ended, if any. `answer` is what its message contained. */
 export function trackOperations(
   trace: ItemTrace,
@@ -139,7 +144,7 @@ export function trackOperations(
         versions: toVersions(answer),
         missed: findMissedWrite(trace, cluster, subjectTrace, record, answer),
       }));
-    else if (isReplica(effect.to)) subjectTrace.operation = { ...operation, replicaId: effect.to };
+    else if (isReplica(effect.to)) subjectTrace.operation = redirectOperation(operation, effect.to);
     if (subjectTrace.operation.outcome !== operation.outcome) changed = subjectTrace;
   }
   return changed;

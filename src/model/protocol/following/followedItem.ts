@@ -91,6 +91,8 @@ export interface ItemRead extends ClientOperation {
   readonly missed: { readonly version: ItemVersion; readonly isOwn: boolean } | undefined;
   /** True if the replica that answers also asks others, as in a leaderless cluster. */
   readonly isCoordinated?: boolean;
+  /** The replicas that the client has asked, in order. */
+  readonly asked?: readonly ReplicaId[];
   /** The replicas that read repair has updated since. */
   readonly repaired?: readonly ReplicaId[];
   /** True once a fault or a changed copy has followed, other than by read repair. */
@@ -148,6 +150,8 @@ export interface ReplicaStep extends MessageStep {
   readonly after: HeldCopy;
   /** The writes that this step removed from the log. */
   readonly rolledBack: readonly ItemVersion[];
+  /** The user's write whose loss this step decides, if the step concerns the item in no other way. */
+  readonly lostVersion?: ItemVersion;
   readonly isLeader: boolean;
   readonly hasBecomeLeader: boolean;
   /** True if the message has to wait, because the replica is paused or busy. */

@@ -1,4 +1,5 @@
 /** Says what a client did in one step of the followed item. */
+
 import type { ClientStep, ItemMessage, MessageRole } from "../../../model/protocol/following/followedItem.ts";
 import { displayName } from "../../names/shownNames.ts";
 import type { Story } from "../storyTypes.ts";
@@ -9,9 +10,9 @@ import {
   findReplica,
   findWrite,
   nameReceivers,
-  narrateRead,
   narrateSkippedOperation,
 } from "./captionPhrases.ts";
+import { explainSilence, narrateReadWithReason } from "./delayReasons.ts";
 import { nameVersion } from "./versionText.ts";
 
 /** Why a replica turned a request away, after its name. */
@@ -53,6 +54,14 @@ function narrateRequest(context: CaptionContext, { operation, received, sent }: 
   if (request === undefined)
     return createCaption(`${client} waits for a replica that takes ${noun}.`, refusal, "The client keeps trying.");
   const target = displayName(request.to);
+  const silentId = operation.kind === "read" && received === undefined ? operation.asked?.at(-2) : undefined;
+  if (operation.kind === "read" && silentId !== undefined)
+    return createCaption(
+      `${client} has no answer from ${displayName(silentId)}, and asks ${target}.`,
+      ...explainSilence(context, operation, silentId),
+      ...describeObstacles(sent),
+      "A client does not wait long for one replica.",
+    );
   const role = findReplica(context, request.to)?.role;
   const route =
     role === "peer"
@@ -66,7 +75,7 @@ function narrateRequest(context: CaptionContext, { operation, received, sent }: 
 export function narrateClientStep(context: CaptionContext, step: ClientStep): Story {
   const { operation, received } = step;
   if (operation.outcome === "pending") return narrateRequest(context, step);
-  if (operation.kind === "read") return narrateRead(operation);
+  if (operation.kind === "read") return narrateReadWithReason(context, operation);
   const [client, value] = [displayName(operation.clientId), nameVersion(operation.version)];
   const write = findWrite(context.item, operation.version);
   const holdersText =

@@ -82,12 +82,12 @@ export function selectItemSuggestion(state: ViewState): StorySuggestion | undefi
   const hasDisconnectedLinks = state.disconnectedLinks.length > 0;
   if (hasDisconnectedLinks && item.conflict.length > 0)
     return { question: "Which one survives?", button: createHealButton() };
-  const isAtRisk = write.fate === "atRisk";
-  if (!isAtRisk && !(hasNoNextStep(state) && (write.fate === "spreading" || write.fate === "unknown")))
-    return undefined;
+  const { fate, holders } = write;
+  // A lost write stays on an absent replica until that replica rolls it back.
+  const isStuck = fate === "spreading" || fate === "unknown" || (fate === "lost" && holders.length > 0);
+  if (fate !== "atRisk" && !(isStuck && hasNoNextStep(state))) return undefined;
   const stoppedReplicas = state.replicas.filter((replica) => !isResponsive(replica));
-  const absentReplica =
-    stoppedReplicas.find(({ replicaId }) => write.holders.includes(replicaId)) ?? stoppedReplicas[0];
+  const absentReplica = stoppedReplicas.find(({ replicaId }) => holders.includes(replicaId)) ?? stoppedReplicas[0];
   const button =
     absentReplica === undefined ? hasDisconnectedLinks && createHealButton() : createRecoverButton(absentReplica);
   return button ? { question: "What becomes of it?", button } : undefined;

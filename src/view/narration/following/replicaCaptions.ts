@@ -1,4 +1,5 @@
 /** Says what a replica did in one step of the followed item, and why. */
+
 import { isClient } from "../../../base/ids.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ItemMessage, MessageRole, ReplicaStep } from "../../../model/protocol/following/followedItem.ts";
@@ -18,6 +19,8 @@ import {
   nameReplicas,
 } from "./captionPhrases.ts";
 import { describeObstacles, describeRefusal } from "./clientCaptions.ts";
+import { describeAwaitedCopies, describeLag, describePolicyWait } from "./delayReasons.ts";
+import { narrateWrite } from "./statusCaptions.ts";
 import { formatAnswer, nameVersion } from "./versionText.ts";
 
 interface Scene extends ReplicaStep {
@@ -44,6 +47,11 @@ function describeEnding({ context: { item }, applied: [version] }: Scene): strin
   const isEverywhere = item.copies.every(({ applied }) => includesVersion(applied, version));
   return isEverywhere && "Every replica has it now.";
 }
+
+const narrateLoss: Narrator = ({ context, lostVersion }) => {
+  const write = findWrite(context.item, lostVersion);
+  return write && narrateWrite(context, write);
+};
 
 const narrateRollback: Narrator = ({ context, name, rolledBack }) => {
   const version = rolledBack.at(-1);
@@ -147,9 +155,18 @@ const narrateLogChange: Narrator = (scene) => {
     );
   }
   if (applied.length === 0) return undefined;
+  const awaitedCopies = describeAwaitedCopies(context, scene.replicaId, applied[0]);
+  if (awaitedCopies !== undefined)
+    return createCaption(
+      `${name} commits ${nameNewest(applied)}.`,
+      "A majority is enough for a commit.",
+      awaitedCopies,
+    );
   return createCaption(
     `${name} ${isLeader ? "commits" : "applies"} ${nameNewest(applied)}.`,
-    isLeader ? "It has enough copies for a commit." : "The leader has announced that the write is committed.",
+    isLeader
+      ? "It has enough copies for a commit."
+      : (describeLag(context, scene.replicaId) ?? "The leader has announced that the write is committed."),
     isLeader && findWrite(context.item, applied[0])?.outcome === "pending" && describeQuorum(context, scene.replicaId),
     describeEnding(scene),
   );
@@ -186,7 +203,7 @@ const narrateRepair: Narrator = ({ context, name, sent, received, listSent }) =>
   );
 };
 
-const narrateReading: Narrator = ({ name, received, after, listSent }) => {
+const narrateReading: Narrator = ({ context, name, replicaId, received, after, listSent }) => {
   const [[answer], questions] = [listSent("answer"), listSent("read")];
   if (answer !== undefined)
     return createCaption(
@@ -198,6 +215,7 @@ const narrateReading: Narrator = ({ name, received, after, listSent }) => {
           : "That is what the read found.",
       ...describeObstacles([answer]),
       after.logged.length > 0 && `${nameNewest(after.logged.toReversed())} is only in its log.`,
+      describeLag(context, replicaId),
     );
   if (questions.length === 0) return undefined;
   return createCaption(
@@ -223,7 +241,9 @@ const narrateSending: Narrator = ({ context, name, replicaId, received, sent, af
       return createCaption(
         `${name} sends ${value} to ${receivers}.`,
         ...obstacles,
-        "It has no confirmation from there.",
+        isLeaderless
+          ? "A coordinator passes each write on to the other replicas."
+          : `${name} keeps trying until it gets a confirmation.`,
       );
     case "commit":
       return createCaption(
@@ -267,6 +287,12 @@ function explainNoChange({ context, replicaId, rejection, after }: Scene, { role
   return `It still holds ${nameNewest(after.applied)}.`;
 }
 
+function explainHeldRead({ context, replicaId, name }: Scene, { from }: ItemMessage): string {
+  if (findReplica(context, replicaId)?.isQuarantined) return `${name} answers no reads, because its log is corrupt.`;
+  const policyWait = isClient(from) ? describePolicyWait(context, replicaId, from) : undefined;
+  return policyWait ?? `${name} answers once it has stored and applied all that the read must see.`;
+}
+
 /** The replica's copy has not changed, or has gone. */
 function narrateArrival(scene: Scene): Story {
   const { context, name, replicaId, received, before, after, isQueued, isLeaderless, sent } = scene;
@@ -279,17 +305,21 @@ function narrateArrival(scene: Scene): Story {
     );
   const { role, versions } = received;
   const [from, value] = [displayName(received.from), nameNewest(versions)];
-  if (isQueued && sent.length === 0)
-    return createCaption(
-      `A message from ${from} reaches ${name}.`,
-      `${name} is paused or busy, so any reply has to wait.`,
-    );
+  if (isQueued && sent.length === 0) {
+    const { paused, slowFactor = 1 } = findReplica(context, replicaId)?.conditions ?? {};
+    const state = paused ? "paused" : slowFactor > 1 ? "slow" : "busy";
+    return createCaption(`A message from ${from} reaches ${name}.`, `${name} is ${state}, so any reply has to wait.`);
+  }
+  const lagText = describeLag(context, replicaId);
+  if (role === "commit" && lagText !== undefined && includesVersion(after.logged, versions[0]))
+    return createCaption(`${name} hears of the commit, but does not apply ${value} yet.`, lagText);
   const isAnswered = context.item.messages.some((message) => message.from === replicaId && isClient(message.to));
   if (role === "stored") {
     const isAwaited = findWrite(context.item, versions[0])?.outcome === "pending" && !isAnswered;
     return createCaption(
       `${name} learns that ${from} has received ${value}.`,
-      (isAwaited && describeQuorum(context, replicaId)) || "No client waits for this reply.",
+      (isAwaited && (describeAwaitedCopies(context, replicaId, versions[0]) ?? describeQuorum(context, replicaId))) ||
+        "No client waits for this reply.",
     );
   }
   if (role === "answer")
@@ -297,7 +327,8 @@ function narrateArrival(scene: Scene): Story {
       `${name} hears that ${from} has ${formatAnswer(versions)}.`,
       "A coordinator compares the answers, and leaves out superseded versions.",
     );
-  if (role === "read") return createCaption(`${name} receives ${from}'s read.`, "It may not answer yet.");
+  if (role === "read")
+    return createCaption(`${name} receives ${from}'s read.`, explainHeldRead(scene, received), lagText);
   const isAccepted = role === "antiEntropy" && !findReplica(context, replicaId)?.conditions.refusesWrites;
   const hasVersion = includesVersion([...after.applied, ...after.logged], versions[0]);
   if (isLeaderless && !hasVersion && (sent.length > 0 || isAccepted))
@@ -312,6 +343,7 @@ function narrateArrival(scene: Scene): Story {
 
 /** The most important effect of a step comes first. */
 const NARRATORS: readonly Narrator[] = [
+  narrateLoss,
   narrateRollback,
   narrateElection,
   narrateAcknowledgement,

@@ -1,13 +1,12 @@
 /** Says where the followed item stands between steps: what a write waits for, or how it ended. */
-import type { Address, ReplicaId } from "../../../base/ids.ts";
+
+import type { ReplicaId } from "../../../base/ids.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { FollowedOperation, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
 import { displayName } from "../../names/shownNames.ts";
-import { isConnected } from "../../store/clusterSelectors.ts";
-import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
-import { hasOrHave, isOrAre, spellNumber } from "../storyPhrases.ts";
+import { hasOrHave, spellNumber } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 import {
   type CaptionContext,
@@ -19,36 +18,15 @@ import {
   listWrites,
   nameNewest,
   nameReplicas,
-  narrateRead,
 } from "./captionPhrases.ts";
+import {
+  describeAwaitedCopies,
+  describeFaults,
+  describeLag,
+  describePolicyWait,
+  narrateReadWithReason,
+} from "./delayReasons.ts";
 import { nameVersion } from "./versionText.ts";
-
-/** Why some of the `targetIds` get nothing from any of the `sources`. */
-function describeUnreachable(
-  { replicas, health }: CaptionContext,
-  targetIds: readonly ReplicaId[],
-  sources: readonly Address[],
-): readonly string[] {
-  const describeReplicaProblem = ({ alive, conditions, replicaId }: ReplicaSummary): string | undefined => {
-    if (!alive) return "down";
-    if (conditions.paused) return "paused";
-    if (
-      sources.length > 0 &&
-      sources.every((source) => !isConnected(health.inputs.disconnectedLinks, source, replicaId))
-    )
-      return `cut off from ${nameReplicas(sources)}`;
-    return conditions.refusesWrites ? "refusing writes" : undefined;
-  };
-  const troubledReplicas = replicas.filter(
-    (replica) => targetIds.includes(replica.replicaId) && describeReplicaProblem(replica) !== undefined,
-  );
-  return [...new Set(troubledReplicas.map(describeReplicaProblem))].map((trouble) => {
-    const ids = troubledReplicas
-      .filter((replica) => describeReplicaProblem(replica) === trouble)
-      .map(({ replicaId }) => replicaId);
-    return `${nameReplicas(ids)} ${isOrAre(ids)} ${trouble}.`;
-  });
-}
 
 function describeMissingLeader({ health }: CaptionContext): string | false {
   return hasLeader(health.config) && health.leaders.length === 0 && "There is no leader.";
@@ -62,20 +40,21 @@ function narrateWaiting(context: CaptionContext, operation: FollowedOperation): 
   const { clientId, replicaId } = operation;
   const targetIds = replicaId === undefined ? [] : [replicaId];
   const client = displayName(clientId);
-  const obstacleTexts = [...describeUnreachable(context, targetIds, [clientId]), describeMissingLeader(context)];
+  const obstacleTexts = [...describeFaults(context, targetIds, [clientId]), describeMissingLeader(context)];
   if (operation.kind === "read")
     return createCaption(
       `${client} waits for the answer to its read.`,
       ...obstacleTexts,
       targetIds.length > 0 ? `It has asked ${nameReplicas(targetIds)}.` : "It is looking for the leader.",
+      replicaId && !obstacleTexts.some(Boolean) && describePolicyWait(context, replicaId, clientId),
     );
   const isAccepted = replicaId !== undefined && operation.holders.includes(replicaId) && !obstacleTexts.some(Boolean);
   return createCaption(
     `${client} waits for ${nameVersion(operation.version)} to be acknowledged.`,
     ...(isAccepted
       ? [
-          describeQuorum(context, replicaId),
-          ...describeUnreachable(context, listReplicasWithoutWrite(context, operation.holders), targetIds),
+          describeAwaitedCopies(context, replicaId, operation.version) ?? describeQuorum(context, replicaId),
+          ...describeFaults(context, listReplicasWithoutWrite(context, operation.holders), targetIds),
         ]
       : obstacleTexts),
     describeHolders(context.item, operation),
@@ -111,11 +90,12 @@ function describeDelay(context: CaptionContext, { holders, version }: ItemWrite)
   // A replica that lacks the write may have applied it before it lost its disk.
   const missingText = laggingIds.every((id) => holders.includes(id))
     ? `${nameReplicas(laggingIds)} ${hasOrHave(laggingIds)} not applied it.`
-    : `It is missing on ${nameReplicas(laggingIds)}.`;
+    : `${nameVersion(version)} is missing on ${nameReplicas(laggingIds)}.`;
   return [
-    ...describeUnreachable(context, sources.length > 0 ? laggingIds : holders, ids),
-    describeMissingLeader(context),
     laggingIds.length > 0 && missingText,
+    ...describeFaults(context, sources.length > 0 ? laggingIds : holders, ids),
+    describeMissingLeader(context),
+    ...laggingIds.map((id) => describeLag(context, id) ?? false),
     !hasLeader(health.config) && holders.length > 0 && !isMoving && describeRepair(context, laggingIds),
   ];
 }
@@ -137,7 +117,7 @@ function narrateReplacement(
   );
 }
 
-function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
+export function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
   const { item } = context;
   const { fate, holders, replacedBy, outcome } = write;
   const [value, client] = [nameVersion(write.version), displayName(write.clientId)];
@@ -249,6 +229,6 @@ export function narrateStatus(context: CaptionContext): Story | undefined {
   const last = userOperations.at(-1);
   if (last === undefined) return narrateUnchangedItem(context);
   const write = userOperations.findLast((operation) => operation.kind === "write");
-  if (last.kind === "read" && !last.isOutdated) return narrateRead(last);
+  if (last.kind === "read" && !last.isOutdated) return narrateReadWithReason(context, last);
   return narrateConflict(context) ?? (write && narrateWrite(context, write));
 }

@@ -118,6 +118,10 @@ function describeStep(
     return { id, at, actor, status, marks, band: { text, isRoutine: false }, sentences: [text, ...sentences] };
   }
   const name = displayName(step.replicaId);
+  if (step.lostVersion !== undefined) {
+    const text = `The cluster goes on without ${nameVersion(step.lostVersion)}.`;
+    return { id, at, actor: undefined, status, marks, band: { text, isRoutine: false }, sentences: [text] };
+  }
   const note = noteReplicaStep(step);
   if (step.hasBecomeLeader) sentences.unshift(`${name} becomes the leader.`);
   if (step.rejection !== undefined) sentences.push(`${name} ${REJECTIONS[step.rejection].sentence}.`);

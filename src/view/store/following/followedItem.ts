@@ -20,3 +20,13 @@ export function selectShownItem(
 ): FollowedItem | undefined {
   return state.followedItem?.shard === getShownShard(state) && !isShardOverview(state) ? state.followedItem : undefined;
 }
+
+/** True while a product has nothing to step through, because the user has written nothing and waits for no read. */
+export function awaitsFirstWrite(item: FollowedItem | undefined): boolean {
+  return (
+    item?.latest?.payload.kind === "product" &&
+    item.operations.every(
+      ({ isBackground, kind, outcome }) => isBackground || (kind === "read" && outcome !== "pending"),
+    )
+  );
+}

@@ -11,6 +11,7 @@ import { isPreviewShown } from "../../store/search/searchPanel.ts";
 import { useViewport } from "../shared/browser/useViewport.ts";
 import { AppContext, type AppServices, useCloseDialog, useServices, useViewState } from "../shared/hooks/appContext.ts";
 import { Diagram } from "../views/Diagram.tsx";
+import { SettingBadges } from "./notices/SettingBadges.tsx";
 import "./app.css";
 import "./aroundStage.css";
 import "./sidePanelGrid.css";
@@ -149,9 +150,11 @@ function MainView() {
   if (view === "drill") return <DrillView />;
   if (isOfShards) return <ShardGrid />;
   if (isOfMessages && view === "stage") return <MessageDiagram />;
+  const hasStage = view === "stage" || (view === "both" && !isNarrow);
   return (
     <>
-      {view === "stage" || (view === "both" && !isNarrow) ? <Stage /> : null}
+      {hasStage ? <SettingBadges /> : null}
+      {hasStage ? <Stage /> : null}
       {view === "stage" ? null : <Spacetime isNarrow={isNarrow} />}
     </>
   );

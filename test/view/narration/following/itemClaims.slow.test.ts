@@ -20,6 +20,7 @@ const CLUSTERS = {
   siblings: {
     cluster: { mode: "leaderless", writeQuorum: 1, readQuorum: 1, leaderless: { conflictRule: "siblings" } },
   },
+  "a lagging replica": { cluster: { readPolicy: "session" }, actions: [{ at: "1s", do: "lag", replica: "r2" }] },
   shards: { cluster: { mode: "async" }, shards: { count: 2, machines: 5 } },
 };
 
@@ -32,6 +33,7 @@ const CHOSEN_SEEDS: Readonly<Record<string, readonly number[]>> = {
   leaderless: [1_000],
   "read repair": [1_100],
   siblings: [800, 801],
+  "a lagging replica": [1_700],
   shards: [609],
 };
 

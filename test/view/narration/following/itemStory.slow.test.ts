@@ -23,7 +23,6 @@ describe("the captions of a followed write", () => {
         "r3 has stored €10, and tells r1. It is only in the log, so reads do not see it. r1 needs 2 of 3 copies to acknowledge a write.",
         "r2 has stored €10, and tells r1. It is only in the log, so reads do not see it. r1 needs 2 of 3 copies to acknowledge a write.",
         "r1 commits €10 and acknowledges it. With r3's reply, the write has enough copies. The followers have yet to learn of the commit.",
-        "r1 learns that r2 has received €10. No client waits for this reply.",
         "r3 applies €10. The leader has announced that the write is committed.",
         "c1 learns that €10 is acknowledged. For the client, it is done. Every replica has it.",
         "r2 applies €10. The leader has announced that the write is committed. Every replica has it now.",
@@ -43,12 +42,14 @@ describe("the captions of a followed write", () => {
       [
         "c1 learns that €10 is acknowledged. For the client, it is done. The write is only on r1.",
         "r3 becomes the leader, without €10. The followers must match the new leader's log.",
-        "€10 was acknowledged, but is at risk. The write is only on r1. The new leader lacks it.",
+        "€10 was acknowledged, but is lost. The cluster went on with a log that lacks it. c1 is never told.",
+        "€10 was acknowledged, but is lost. The cluster went on with a log that lacks it. c1 is never told.",
       ]
     `);
     await walk.press("Restart r1");
     expect(await walk.stepUntil()).toMatchInlineSnapshot(`
       [
+        "r3 sends its own entries to r1. They conflict with the log that holds €10.",
         "r1 rolls back €10. The leader's log has other entries there, and a follower must match it. An acknowledged write is lost.",
         "€10 was acknowledged, but is lost. The cluster went on with a log that lacks it. c1 is never told.",
       ]
@@ -63,9 +64,9 @@ describe("the captions of a followed write", () => {
     await walk.wait(300);
     expect([walk.caption, ...(await walk.stepUntil())]).toMatchInlineSnapshot(`
       [
-        "c1 waits for €10 to be acknowledged. r1 needs 3 of 3 copies to acknowledge a write. r3 is down. The write is only on r1 and r2.",
+        "c1 waits for €10 to be acknowledged. Sync needs all 3 copies, so r1 still waits for r3. r3 is down. The write is only on r1 and r2.",
         "c1 stops waiting for €10. The outcome is unknown: the write may still take effect. The write is only on r1 and r2.",
-        "The outcome of €10 is unknown to c1. The write is only on r1 and r2. r3 is down. It is missing on r3.",
+        "The outcome of €10 is unknown to c1. The write is only on r1 and r2. €10 is missing on r3. r3 is down.",
       ]
     `);
   });
@@ -80,7 +81,6 @@ describe("the captions of a followed write", () => {
       [
         "c3 sends a read to r3. A read sees only the writes that have been applied.",
         "r3 answers c3 with €129.90. That is what its own store holds.",
-        "r1 learns that r2 has received €10. No client waits for this reply.",
         "c3 read €129.90 from r3, missing its own write. €10 was acknowledged before this read began, so the answer is stale.",
       ]
     `);
@@ -96,7 +96,7 @@ describe("the captions of a followed write", () => {
     await walk.read(1);
     expect([restarted, ...(await walk.stepUntil())]).toMatchInlineSnapshot(`
       [
-        "You restarted r3. €10 is acknowledged, and on 2 of 3 replicas. It is missing on r3. A read can repair that.",
+        "You restarted r3. €10 is acknowledged, and on 2 of 3 replicas. €10 is missing on r3. A read can repair that.",
         "c1 sends a read to r1. There is no leader, so r1 is to coordinate this read.",
         "r1 asks r2 and r3 for the current version. Its own copy may be stale.",
         "r3 answers r1 with €129.90. That is what its own store holds.",
@@ -105,7 +105,6 @@ describe("the captions of a followed write", () => {
         "Read repair takes €10 from r1 to r3. r3 answered with €129.90. A read found replicas with different versions.",
         "c1 read €10 through r1. The answer is not stale. Only a write that was already acknowledged can make it stale.",
         "Read repair gives r3 €10. A read found replicas with different versions. Every replica has it now.",
-        "r1 learns that r3 has received €10. No client waits for this reply.",
         "Read repair has updated r3. c1 read €10 through r1. The read found an older version, and replaced it.",
       ]
     `);

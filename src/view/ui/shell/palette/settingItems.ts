@@ -36,7 +36,7 @@ const SETTINGS: readonly Setting[] = [
   [
     "Read policy",
     "Which replicas may answer a read",
-    ["linearizable", "strong consistency", "stale", "session", "monotonic reads"],
+    ["linearizable", "strong consistency", "stale", "session", "read your writes", "monotonic reads"],
     "readPolicy",
   ],
   ["Network latency", "How long messages take", ["delay", "jitter", "bandwidth"]],

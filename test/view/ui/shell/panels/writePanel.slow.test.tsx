@@ -43,7 +43,7 @@ it("writes a new price from the selected client each time, and keeps the vector"
 it("reads by the policy or from a chosen replica, and deletes", async () => {
   const { user, session } = await opened();
   await user.click(button("Read"));
-  await user.selectOptions(screen.getByRole("combobox", { name: "Read from" }), "r3");
+  await user.selectOptions(screen.getByRole("combobox", { name: "Ask" }), "r3");
   await user.click(button("Read"));
   await user.click(button("Delete"));
   expect(session.commands).toStrictEqual([
@@ -51,6 +51,20 @@ it("reads by the policy or from a chosen replica, and deletes", async () => {
     { kind: "read", client: c1, id: "p-001", to: r3 },
     { kind: "write", client: c1, draft: { kind: "delete", id: "p-001" } },
   ]);
+});
+
+it("offers the read policy beside Read", async () => {
+  const { user, session } = await opened();
+  await user.selectOptions(screen.getByRole("combobox", { name: "Policy" }), "session");
+  await waitFor(() => expect(session.commands).toMatchObject([{ kind: "setPolicy", readPolicy: "session" }]));
+});
+
+it("makes Write price the prominent button until there is a write to step through", async () => {
+  const { emit } = await opened();
+  const listKinds = () => ["Write price", "Next step"].map((name) => button(name).dataset.kind);
+  expect(listKinds()).toEqual(["main", undefined]);
+  await emit({ followedItem: { ...followedItem, operations: [anItemWrite()] } });
+  await waitFor(() => expect(listKinds()).toEqual([undefined, "main"]));
 });
 
 it("keeps an invalid price beside its message, and accepts a decimal comma", async () => {

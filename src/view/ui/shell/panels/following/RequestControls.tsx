@@ -1,15 +1,19 @@
 /** The requests that take one click: writing a price, and reading. */
+
 import { type ReactNode, useId, useState } from "react";
 import type { ClientId } from "../../../../../base/ids.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { sendItemRequest } from "../../../../controllers/following/itemRequests.ts";
 import { displayName } from "../../../../names/shownNames.ts";
+import { selectSupports } from "../../../../store/featureSupport.ts";
+import { awaitsFirstWrite } from "../../../../store/following/followedItem.ts";
 import { createPriceChange, suggestPrice } from "../../../../store/following/priceChange.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { FieldError } from "../../../shared/controls/Field.tsx";
+import { ReadPolicyField } from "../../../shared/controls/ReadPolicyField.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
-import { useServices } from "../../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
 import { ClientChooser } from "./ClientChooser.tsx";
 import { PRICE_PROBLEM, parsePrice } from "./writeForm.ts";
@@ -21,7 +25,7 @@ interface RequestProps {
   readonly client: ClientId;
 }
 
-function PriceForm({ item, client, children }: RequestProps & { readonly children: ReactNode }): ReactNode {
+function PriceForm({ item, client }: RequestProps): ReactNode {
   const services = useServices();
   const [typedText, setTypedText] = useState<string>();
   const [problem, setProblem] = useState<string>();
@@ -42,14 +46,15 @@ function PriceForm({ item, client, children }: RequestProps & { readonly childre
   };
   return (
     <form
-      className="write-requests stack"
+      className="write-requests row wrap gap-1"
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
         void write();
       }}
     >
-      <span className="write-price row relative">
+      <ClientChooser client={client} />
+      <span className="write-price row grow relative">
         <input
           className="field-input"
           aria-label="Price (€)"
@@ -61,43 +66,52 @@ function PriceForm({ item, client, children }: RequestProps & { readonly childre
           onChange={({ target }) => setTypedText(target.value)}
         />
       </span>
-      <Button type="submit" aria-disabled={item?.latest === undefined}>
+      <Button
+        type="submit"
+        kind={awaitsFirstWrite(item) ? "main" : undefined}
+        aria-disabled={item?.latest === undefined}
+      >
         Write price
       </Button>
-      {children}
       {problem === undefined ? null : <FieldError id={problemId}>{problem}</FieldError>}
     </form>
   );
 }
 
-export function RequestControls({ item, client, hasPrice }: RequestProps & { readonly hasPrice: boolean }): ReactNode {
+/** The client may ask other replicas after the chosen one, so the list of operations says which one answered. */
+function ReadControls({ item, client }: RequestProps): ReactNode {
   const services = useServices();
   const replicas = useReplicaIds();
+  const policy = useViewState((state) =>
+    selectSupports(state, "readPolicy") ? state.config?.cluster.readPolicy : undefined,
+  );
   const [source, setSource] = useState(BY_READ_POLICY);
   const to = replicas.find((replica) => displayName(replica) === source);
   const sendRead = (): void => {
     if (item !== undefined) void sendItemRequest(services, { kind: "read", client, id: item.id, ...(to && { to }) });
   };
-  const readButton = <Button {...ariaButtonProps(item !== undefined, sendRead)}>Read</Button>;
+  return (
+    <div className="write-route row wrap gap-1">
+      {policy === undefined ? null : <ReadPolicyField label="Policy" value={policy} />}
+      <SelectField
+        isInline
+        label="Ask"
+        value={to === undefined ? BY_READ_POLICY : source}
+        choices={[BY_READ_POLICY, ...replicas.map(displayName)]}
+        onChoose={setSource}
+      />
+      <Button className="grow" {...ariaButtonProps(item !== undefined, sendRead)}>
+        Read
+      </Button>
+    </div>
+  );
+}
+
+export function RequestControls({ item, client, hasPrice }: RequestProps & { readonly hasPrice: boolean }): ReactNode {
   return (
     <>
-      <div className="write-route row wrap justify-between gap-1">
-        <ClientChooser client={client} />
-        <SelectField
-          isInline
-          label="Read from"
-          value={to === undefined ? BY_READ_POLICY : source}
-          choices={[BY_READ_POLICY, ...replicas.map(displayName)]}
-          onChoose={setSource}
-        />
-      </div>
-      {hasPrice ? (
-        <PriceForm item={item} client={client}>
-          {readButton}
-        </PriceForm>
-      ) : (
-        readButton
-      )}
+      {hasPrice ? <PriceForm item={item} client={client} /> : <ClientChooser client={client} />}
+      <ReadControls item={item} client={client} />
     </>
   );
 }

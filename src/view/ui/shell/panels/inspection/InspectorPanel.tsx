@@ -50,6 +50,7 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
   }, [target, history]);
   const { answer, problem } = useRunQuery(query, { keepsPrevious: true });
   const isInLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
+  const isFollowing = useViewState(({ layout }) => layout.isFollowing);
   const heading = useRef<HTMLHeadingElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const shown = answer?.shown;
@@ -87,7 +88,7 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
       </div>
       {isInLesson ? null : (
         <div className="panel-steps panel-body flex-none border-above pad-y-2">
-          <StepControls />
+          <StepControls hasItem={isFollowing} />
         </div>
       )}
     </>

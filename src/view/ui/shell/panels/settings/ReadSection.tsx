@@ -2,10 +2,10 @@
 
 import { hasController } from "../../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, ReadPolicy, RunConfig } from "../../../../../model/protocol/config/config.ts";
-import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { READ_POLICY_LABELS } from "../../../../narration/events/commandText.ts";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
-import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { ReadPolicyField } from "../../../shared/controls/ReadPolicyField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 import { DatabasesButton } from "./DatabasesButton.tsx";
@@ -13,8 +13,6 @@ import { NumberSettingField } from "./NumberSettingField.tsx";
 import { STALENESS_SETTING } from "./numberSettings.ts";
 import { RefreshField } from "./RefreshField.tsx";
 import { SettingsSection } from "./SettingsSection.tsx";
-
-const policies: readonly ReadPolicy[] = ["any", "session", "monotonic", "bounded", "leader", "linearizable", "quorum"];
 
 const costs: Record<ReadPolicy, string> = {
   any: "Any replica answers immediately, but its data may be stale.",
@@ -37,19 +35,7 @@ export function ReadSection({ config, startsOpen }: { readonly config: RunConfig
   const { readPolicy, rules, synchronousDegrades } = config.cluster;
   return (
     <SettingsSection title="Reads and searches" summary={READ_POLICY_LABELS[readPolicy]} startsOpen={startsOpen}>
-      <SelectField
-        label="Read policy"
-        isInline
-        value={readPolicy}
-        choices={policies.map((value) => ({ value, label: READ_POLICY_LABELS[value] }))}
-        onChoose={(choice) =>
-          void changeConfig(services, ({ cluster: { stalenessBound } }) => ({
-            kind: "setPolicy",
-            readPolicy: choice,
-            stalenessBound,
-          }))
-        }
-      />
+      <ReadPolicyField label="Read policy" value={readPolicy} />
       <p className="note">{describeCost(config.cluster)}</p>
       {readPolicy === "bounded" ? <NumberSettingField setting={STALENESS_SETTING} config={config} /> : null}
       <RefreshField config={config} />

@@ -1,4 +1,5 @@
 /** The buttons that step through the run. For a followed item, they stand below a suggestion if its write is stuck. */
+
 import { type ReactNode, useRef, useState } from "react";
 import { formatDuration } from "../../../../../base/formatTime.ts";
 import { NEXT_STEP_HORIZON } from "../../../../../model/protocol/steps/steps.ts";
@@ -6,6 +7,7 @@ import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { type StepSubject, takeStep } from "../../../../controllers/steps/steps.ts";
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
+import { awaitsFirstWrite } from "../../../../store/following/followedItem.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { isMessageDiagram } from "../../../../store/views.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
@@ -52,7 +54,10 @@ function DiagramToggle(): ReactNode {
 
 export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }): ReactNode {
   const [showsAll, setShowsAll] = useState(false);
-  const hasChoice = useViewState((state) => hasItem && offersAllSteps(state)) || showsAll;
+  const panel = useViewState(({ layout }) => layout.sidePanel);
+  // The inspected message or replica may have nothing to do with the item.
+  const isInspecting = panel === "inspector";
+  const hasChoice = useViewState((state) => hasItem && (isInspecting || offersAllSteps(state))) || showsAll;
   const subject: StepSubject = hasItem && !showsAll ? "item" : "cluster";
   const followsItem = subject === "item";
   const services = useServices();
@@ -61,6 +66,10 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
   const canGoBack = useViewState(({ followedItem, virtualNow }) =>
     followsItem ? (followedItem?.stepCount ?? 0) > (followedItem?.isAtStep ? 1 : 0) : virtualNow > 0,
   );
+  const isWriteNext = useViewState(
+    ({ followedItem }) => followsItem && panel === "write" && awaitsFirstWrite(followedItem),
+  );
+  const itemNote = isInspecting ? "Next step follows your item. " : "Next step skips votes. ";
   const playPause = useAction("playPause");
   const next = useRef<HTMLButtonElement>(null);
   return (
@@ -71,7 +80,7 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
       {followsItem ? <Suggestion onDone={() => next.current?.focus()} /> : null}
       {hasChoice ? (
         <p className="note">
-          {showsAll ? "Next step shows everything. " : "Next step skips votes. "}
+          {showsAll ? "Next step shows everything. " : itemNote}
           <LinkButton onPress={() => setShowsAll(!showsAll)}>
             {showsAll ? "Only this item" : "Show everything"}
           </LinkButton>
@@ -81,7 +90,11 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
         <Button aria-disabled={!canGoBack} onClick={() => canGoBack && void takeStep(services, "back", subject)}>
           Back
         </Button>
-        <Button ref={next} kind="main" onClick={() => void takeStep(services, "next", subject)}>
+        <Button
+          ref={next}
+          kind={isWriteNext ? undefined : "main"}
+          onClick={() => void takeStep(services, "next", subject)}
+        >
           Next step
         </Button>
         <Button onClick={playPause.perform}>{isPlaying ? "Pause" : "Play"}</Button>

@@ -1,0 +1,131 @@
+/** Names what holds up the followed item: a replica's fault, the read policy, or the last copies of a write. */
+
+import { formatDuration } from "../../../base/formatTime.ts";
+import { type Address, isClient, type ReplicaId } from "../../../base/ids.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { ItemRead, ItemVersion } from "../../../model/protocol/following/followedItem.ts";
+import { displayName } from "../../names/shownNames.ts";
+import { isConnected } from "../../store/clusterSelectors.ts";
+import { isVotingMember } from "../../store/membership/membershipView.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { countRequiredAcks } from "../clusterHealth.ts";
+import { isOrAre } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import {
+  type CaptionContext,
+  createCaption,
+  findReplica,
+  findWrite,
+  includesVersion,
+  listWrites,
+  nameReplicas,
+  narrateRead,
+} from "./captionPhrases.ts";
+
+function describeFault(
+  { health }: CaptionContext,
+  replica: ReplicaSummary,
+  sources: readonly Address[],
+): string | undefined {
+  const { alive, conditions, replicaId } = replica;
+  if (!alive) return "down";
+  if (conditions.paused) return "paused";
+  if (sources.length > 0 && sources.every((source) => !isConnected(health.inputs.disconnectedLinks, source, replicaId)))
+    return `cut off from ${nameReplicas(sources)}`;
+  if (conditions.refusesWrites && !sources.some(isClient)) return "refusing writes";
+  return conditions.slowFactor > 1 ? "slow" : undefined;
+}
+
+/** Why some of the `targetIds` get nothing, or nothing soon, from any of the `sources`. One sentence for each fault. */
+export function describeFaults(
+  context: CaptionContext,
+  targetIds: readonly ReplicaId[],
+  sources: readonly Address[],
+): readonly string[] {
+  const idsByFault = new Map<string, readonly ReplicaId[]>();
+  for (const replica of context.replicas) {
+    const fault = targetIds.includes(replica.replicaId) ? describeFault(context, replica, sources) : undefined;
+    if (fault !== undefined) idsByFault.set(fault, [...(idsByFault.get(fault) ?? []), replica.replicaId]);
+  }
+  return [...idsByFault].map(([fault, ids]) => `${nameReplicas(ids)} ${isOrAre(ids)} ${fault}.`);
+}
+
+/** Undefined unless the replica runs and lags behind. A leader never does. */
+export function describeLag(context: CaptionContext, id: Address | undefined): string | undefined {
+  const replica = findReplica(context, id);
+  const delay = replica?.alive && replica.role !== "leader" ? replica.conditions.applyDelay : undefined;
+  return replica && delay && `${displayName(replica.replicaId)} lags ${formatDuration(delay)} behind.`;
+}
+
+/** What the read policy makes a replica wait for before it answers `client`; undefined if nothing. */
+export function describePolicyWait(context: CaptionContext, id: Address, client: Address): string | undefined {
+  const { config } = context.health;
+  const [name, clientName] = [displayName(id), displayName(client)];
+  if (!hasLeader(config)) return undefined;
+  switch (config.readPolicy) {
+    case "session":
+      return `The session policy makes ${name} wait until it has ${clientName}'s own writes.`;
+    case "monotonic":
+      return `The monotonic policy makes ${name} wait until it has all that ${clientName} has read.`;
+    case "bounded":
+      return `Bounded staleness makes ${name} wait until its data is at most ${formatDuration(config.stalenessBound)} old.`;
+    case "linearizable":
+      return "A linearizable read waits until the leader has confirmed that it still leads.";
+    case "leader":
+      return "Under this read policy, only the leader answers.";
+    case "quorum":
+      return `A quorum read waits for ${config.readQuorum} of the replicas.`;
+    case "any":
+      return undefined;
+  }
+}
+
+/** Why the replica `id` has not answered a read: its fault, or else the read policy. */
+export function explainSilence(
+  context: CaptionContext,
+  { clientId }: ItemRead,
+  id: ReplicaId,
+): readonly (string | undefined)[] {
+  const faults = describeFaults(context, [id], [clientId]);
+  return faults.length > 0 ? faults : [describePolicyWait(context, id, clientId)];
+}
+
+/** For a read that has ended. Adds why the first replica did not answer, or that the answering replica lags. */
+export function narrateReadWithReason(context: CaptionContext, read: ItemRead): Story {
+  const { headline, reason } = narrateRead(read);
+  const { asked: [firstId] = [], replicaId, missed, outcome } = read;
+  if (missed !== undefined) return createCaption(headline, reason, describeLag(context, replicaId));
+  if (firstId === undefined || (outcome === "answered" && firstId === replicaId)) return { headline, reason };
+  const silence = [`${displayName(firstId)} was asked first.`, ...explainSilence(context, read, firstId)];
+  return createCaption(headline, ...silence, reason);
+}
+
+/** Names the copies that a leader waits for, if an acknowledgement needs them all. Undefined otherwise. */
+export function describeAwaitedCopies(
+  context: CaptionContext,
+  id: ReplicaId,
+  version: ItemVersion | undefined,
+): string | undefined {
+  const { health, item, replicas } = context;
+  const [leader, write] = [findReplica(context, id), findWrite(item, version)];
+  if (leader?.role !== "leader" || write?.outcome !== "pending") return undefined;
+  // The holders of an older write leave out the replicas that have applied a newer one.
+  if (write !== listWrites(item).at(-1) || !write.holders.includes(id)) return undefined;
+  const isUnconfirmed = ({ replicaId }: ReplicaSummary): boolean =>
+    !write.holders.includes(replicaId) ||
+    item.messages.some(
+      ({ from, to, role, obstacle, versions }) =>
+        from === replicaId &&
+        to === id &&
+        role === "stored" &&
+        obstacle === undefined &&
+        includesVersion(versions, version),
+    );
+  const awaitedIds = replicas
+    .filter(isVotingMember)
+    .filter(isUnconfirmed)
+    .map(({ replicaId }) => replicaId);
+  if (awaitedIds.length === 0 || countRequiredAcks(health, leader) !== health.voterCount) return undefined;
+  const subject = health.config.mode === "synchronous" ? "Sync" : "The acknowledgement";
+  return `${subject} needs all ${health.voterCount} copies, so ${displayName(id)} still waits for ${nameReplicas(awaitedIds)}.`;
+}
