@@ -23,12 +23,12 @@ test("places replicas in three regions and lets another one lead", { tag: "@long
   await dialog.getByRole("button", { name: "Start", exact: true }).click();
   await expect(page.getByRole("button", { name: "Region Singapore: r3" })).toBeVisible();
   await expect(replica(page, "r1", "leader")).toBeVisible();
-  await expect(page.getByText("W = 2: 70.5 ms")).toBeVisible();
+  await expect(page.getByText("and back: 70.5 ms")).toBeVisible();
 
   const before = await virtualNow(page);
   await chooseReplicaAction(page, replica(page, "r3", "follower"), "More", "Leadership", "Replay with this leader");
   await expect(replica(page, "r3", "leader")).toBeVisible();
-  await expect(page.getByText("W = 2: 187 ms")).toBeVisible();
+  await expect(page.getByText("and back: 187 ms")).toBeVisible();
   expect(await virtualNow(page)).toBe(before);
 
   await page.getByRole("button", { name: "Undo" }).first().click();

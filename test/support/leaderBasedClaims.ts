@@ -241,7 +241,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
     ({ config: { electionTimeout } }) => electionTimeout.max > electionTimeout.min,
   ],
   [/^Who (?:takes over|will it be)$/, (t) => t.leaders.every((id) => !t.isAwake(id))],
-  [/^Watch them vote$/, electable],
+  [/^Watch them vote$|^Each election starts a new term$/, electable],
   // Isolated, paused or competing leaders.
   [
     /^(r\d) (?:is isolated|is partly disconnected|lacks a majority) but still acknowledges writes$/,
@@ -473,7 +473,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [/^What if searches waited for it$/, (t) => t.config.readPolicy === "any"],
   // A healthy cluster.
   [/^(\w+) replicas hold the same vectors$/, (t, [, all]) => matchesNumberWord(all, t.total) && isHealthy(t)],
-  [/^They run in this page$|^You can break them$/, isHealthy],
+  [/^Each is a full copy of a database$|^They run in this page$|^You can break them$/, isHealthy],
   [/^What is lost if one dies$/, (t) => t.dead === 0],
   [
     /^One replica holds all the data$|^Each write is stored on only one disk$|^What can clients do if it dies$/,

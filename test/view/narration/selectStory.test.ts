@@ -148,7 +148,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     { ...healthyTrio, isPlaying: true },
     [
       "Three replicas hold the same vectors.",
-      "They run in this page. You can break them.",
+      "Each is a full copy of a database. They run in this page. You can break them.",
       "What is lost if one dies?",
       "[Kill the leader]",
     ],
@@ -279,7 +279,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
       "r1 is down. The followers hold an election.",
       "Writes must wait for a new leader.",
       "Who takes over?",
-      "Watch them vote.",
+      "Each election starts a new term. Watch them vote.",
     ],
   ],
   [
@@ -299,7 +299,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
       "r1 is down. The followers hold an election.",
       "r3 is a candidate and needs three of five votes.",
       "Who takes over?",
-      "Watch them vote.",
+      "Each election starts a new term. Watch them vote.",
     ],
   ],
   [

@@ -5,20 +5,20 @@ import type { ReplicaId } from "../../../base/ids.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
 import { replicationDelays } from "../../../model/protocol/network/roundTrips.ts";
-import { boxCentredAt, distance, encloses, overlapArea, type Point } from "../geometry.ts";
+import { type Box, boxCentredAt, direction, distance, encloses, overlapArea, type Point } from "../geometry.ts";
 import { countLinksUnder, isBoxFree } from "../stage/freeSpace.ts";
 import type { StageLayout } from "../stage/stageLayout.ts";
+import { flattenPath } from "./linkPaths.ts";
 
 /** An arc around the leader, clockwise from `from` to `to`. */
 interface QuorumArc {
-  /** How many replicas must store a write. `quorumDelay` is how long that takes, in microseconds. */
-  readonly quorumSize: number;
+  /** How long it takes until enough replicas have stored a write, in microseconds. */
   readonly quorumDelay: number;
   readonly radius: number;
   readonly from: Point;
   readonly to: Point;
-  /** Centre of the text beside the arc. */
-  readonly label: Point;
+  /** The two lines of text beside the arc. */
+  readonly label: Box;
 }
 
 /** No arc is drawn if the required replicas are closer to the leader than this. */
@@ -29,6 +29,7 @@ const MAX_ARC_ANGLE = Math.PI / 2;
 /** Where the whole arc has no room, these shorter ones are tried in turn. */
 const LENGTH_FRACTIONS = [1, 1 / 2, 1 / 4];
 const ARC_SEGMENTS = 24;
+const LABEL_HEIGHT = 34;
 /** An arc that passes no replica within this distance would not show what it measures. */
 const MAX_GAP = 60;
 
@@ -68,12 +69,15 @@ export function layoutQuorumArc(
     x: centre.x + radius * Math.cos(angle),
     y: centre.y + radius * Math.sin(angle),
   });
+  // The clients' writes pass here, although no link is drawn.
+  const routes = layout.clients.flatMap(({ clientId }) => layout.pathBetween(clientId, leader) ?? []);
+  const obstacles = { ...layout.obstacles, links: [...layout.obstacles.links, ...routes.flatMap(flattenPath)] };
   const starts = Array.from({ length: 72 }, (_, step) => (step * Math.PI) / 36);
   for (const fraction of LENGTH_FRACTIONS) {
     const span = fraction * Math.min(MAX_ARC_ANGLE, ARC_LENGTH_PX / radius);
     const arcs = starts.flatMap((start) =>
       [start, start + span].map((end): QuorumArc & { readonly cost: number } => {
-        const label = labelCentre(
+        const label = placeLabel(
           pointAtAngle(end),
           labelWidth,
           end === start ? pointAtAngle(start - 0.1) : pointAtAngle(end + 0.1),
@@ -82,14 +86,13 @@ export function layoutQuorumArc(
           pointAtAngle(start + (span * step) / ARC_SEGMENTS),
         );
         const arc = {
-          quorumSize,
           quorumDelay,
           radius,
           from: pointAtAngle(start),
           to: pointAtAngle(start + span),
           label,
         };
-        return { ...arc, cost: arcCost(layout, points, label, labelWidth) };
+        return { ...arc, cost: arcCost({ ...layout, obstacles }, points, label) };
       }),
     );
     const { cost, ...bestArc } = arcs.reduce((cheapest, next) => (next.cost < cheapest.cost ? next : cheapest));
@@ -98,22 +101,20 @@ export function layoutQuorumArc(
   return undefined;
 }
 
-const COST_WEIGHTS = { hidden: 4e3, covered: 300, link: 120, far: 0.4 };
+const COST_WEIGHTS = { hidden: 4e3, covered: 300, link: 400, far: 0.4 };
 
-/** Centre of a text that begins at the end of the arc and continues in its direction. */
-function labelCentre(end: Point, width: number, nextPoint: Point): Point {
-  const [right, dy] = [nextPoint.x - end.x, nextPoint.y - end.y];
-  const length = Math.hypot(right, dy) || 1;
-  return { x: end.x + (right / length) * (width / 2 + 8), y: end.y + (dy / length) * 18 };
+/** The box of a text that begins at the end of the arc and continues in its direction. */
+function placeLabel(end: Point, width: number, nextPoint: Point): Box {
+  const { x, y } = direction(end, nextPoint);
+  const centre = { x: end.x + x * (width / 2 + 8), y: end.y + y * (LABEL_HEIGHT / 2 + 8) };
+  return boxCentredAt(centre, { width, height: LABEL_HEIGHT });
 }
 
 function arcCost(
   { obstacles: taken, replicas, regions, sizes }: StageLayout,
   points: readonly Point[],
-  label: Point,
-  width: number,
+  box: Box,
 ): number {
-  const box = boxCentredAt(label, { width, height: 22 });
   if (!isBoxFree(box, taken)) return COST_WEIGHTS.hidden;
   const obstacles = { ...taken, partitionLines: [], discs: [] };
   if (points.some((point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), obstacles)))
@@ -124,7 +125,7 @@ function arcCost(
     (point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), { ...taken, partitionLines: [] }),
   );
   // Prefer an arc close to a replica.
-  const middle = points[ARC_SEGMENTS / 2] ?? label;
+  const middle = points[ARC_SEGMENTS / 2] ?? box;
   const nearest = measureGap(middle);
   const borders = regions.filter((region) => overlapArea(region.box, box) > 0 && !encloses(region.box, box));
   return (

@@ -5,6 +5,7 @@
 
 import { ZERO } from "../../../base/units.ts";
 import { placeBelowController } from "../controller/controllerPlacement.ts";
+import { withFollowingCards } from "../following/steadyRegionMap.ts";
 import { type Box, boundsOf, centreOf, clampBetween, type Point } from "../geometry.ts";
 import { findBestFit, type RingPlacer, type StageFit } from "../stage/fitToViewport.ts";
 import type { ReplicaPosition } from "../stage/labelPlacement.ts";
@@ -153,7 +154,12 @@ function isComparableFit(fit: StageFit, baseFit: StageFit): boolean {
 
 /** Lays out the members, with distant replicas moved away from the others. */
 export function fitStretchedRing(size: StageSize, members: StageMembers): StageFit {
-  const { ring, distantReplicas = [] } = members;
+  const { ring, variants, regions = [], regionRoundTrips = [], distantReplicas = [] } = members;
+  if (variants !== undefined && regionRoundTrips.length > 0) {
+    const map = fitStretchedRing(size, { ...members, variants: undefined });
+    const steadyFit = withFollowingCards(map, variants, createRegionFramer(size, regions));
+    if (steadyFit !== undefined) return steadyFit;
+  }
   const steps = ring.map((id) => distantReplicas.find(({ replicaId }) => replicaId === id)?.latencyStep ?? 0);
   const baseFit = stretchedFit(size, members, []);
   if (steps.every((step) => step === 0) || ring.length < 3) return baseFit;

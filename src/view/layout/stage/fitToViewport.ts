@@ -281,7 +281,7 @@ function hasRoomForLinks(
 }
 
 /** Places the cards without moving replicas or clients. Returns undefined if a card does not fit. */
-function withCards(from: StageFit): StageFit | undefined {
+export function withCards(from: StageFit): StageFit | undefined {
   const cards: CardPlacement[] = [];
   const arrangement = { ...from, cards };
   for (const position of from.positions) {

@@ -129,7 +129,9 @@ export function candidateBoxesAround(
   ) =>
     alignments.map(({ x, align }): AnchoredBox => {
       const y = side === "below" ? centre.y + offsetY : centre.y - offsetY - height;
-      return { x: clampBetween(area.x, x, area.x + area.width - width), y, width, height, side, align };
+      const left = clampBetween(area.x, x, area.x + area.width - width);
+      // The stage's edge can push a box so far left that content at its start would be far from the glyph.
+      return { x: left, y, width, height, side, align: left < x && centre.x - left > 0.65 * width ? "end" : align };
     });
   const [straightAlignments, corner] = [
     [centred, from(outwardSign, -outerRadius / 2), from(outwardSign, 0)],

@@ -162,7 +162,7 @@ const CELL_SIZES: Readonly<Record<CardDetail, readonly [usual: number, least: nu
 const BACKLOG_WIDTH_EM = 11;
 /** A plain card's cells grow to this width, at a scale of 1, if the text leaves space for them. */
 const WIDE_CELL_WIDTH = 16;
-/** The tallest terse card omits the log's label, so that its cells are wide enough to count. */
+/** A terse card with a line for the queue omits the log's label, so that its cells are wide enough to count. */
 const TERSE_LOG_WIDTH = 80;
 /** A narrow card's width, and its height without the log. */
 const NARROW_CARD: StageSize = { width: 122, height: 42 };
@@ -171,7 +171,7 @@ const LINE_SPACING = 8;
 
 export function stageSizes(scope: StageScope, variant: DisplayVariant, scale: number, showsIndex = false): StageSizes {
   const [usualWidth, minWidth, maxWidth, tall] = CELL_SIZES[variant.detail];
-  const terseSpace = variant.backlogLines === 2 ? TERSE_LOG_WIDTH : 0;
+  const terseSpace = variant.backlogLines > 0 ? TERSE_LOG_WIDTH : 0;
   const logSpace =
     variant.detail === "plain" && !variant.isTerse ? BACKLOG_WIDTH_EM * variant.textSize - LOG_LABEL_WIDTH : terseSpace;
   const wideCellWidth = Math.min(WIDE_CELL_WIDTH * scale, Math.floor(logSpace / LOG_CELLS));

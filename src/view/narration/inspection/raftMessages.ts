@@ -117,6 +117,7 @@ export const RAFT_MESSAGES: MessageKinds<
       ["entries", entries.length === 0 ? "none" : undefined],
     ],
     rule: ({ entries }, context) => [
+      "prevLogIndex and prevLogTerm are the position and term of the entry that this message continues from.",
       context.cluster.rules.logConsistencyCheck
         ? "A follower accepts only if its entry at prevLogIndex has prevLogTerm."
         : "A follower accepts if it has any entry at prevLogIndex (the check of prevLogTerm is off).",

@@ -96,7 +96,11 @@ function narrateElection(context: StoryContext): Story {
       reason: describeCandidates(context),
       ...(splitVotes?.button
         ? {}
-        : suggestWaiting(context, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote.")),
+        : suggestWaiting(
+            context,
+            isFirst ? "Who will it be?" : "Who takes over?",
+            "Each election starts a new term. Watch them vote.",
+          )),
       ...splitVotes,
     }),
   };

@@ -7,6 +7,7 @@ import { roundTrip, votersByDistance } from "../../../model/protocol/network/rou
 import { formatLatency } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { narrateLastFault } from "../faults/lastFaultStory.ts";
+import { OPENING_STORY } from "../openingStory.ts";
 import {
   createCommandButton,
   createIsolateButton,
@@ -185,7 +186,7 @@ function suggestExperiment(context: StoryContext, leader: ReplicaSummary): Story
   const reason = `${leaderName} waits for ${spellQuantity(replicasToAcknowledge(config) - 1, "follower")} before acknowledging a write.`;
   if (!hasExecuted(history, ({ kind }) => kind === "crash")) {
     return {
-      reason: history.executedCommands.length === 0 ? "They run in this page. You can break them." : reason,
+      reason: history.executedCommands.length === 0 ? OPENING_STORY.reason : reason,
       question: "What is lost if one dies?",
       button: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
     };

@@ -7,6 +7,7 @@ import { millis } from "../../../../src/base/units.ts";
 import type { LinkOverride, RunConfig } from "../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { RegionRoundTrip } from "../../../../src/model/protocol/network/roundTrips.ts";
+import { listFollowingVariants } from "../../../../src/view/layout/following/followingVariants.ts";
 import {
   centreOf,
   distance,
@@ -27,6 +28,7 @@ import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.
 import type { StageInput } from "../../../../src/view/layout/stage/stageInput.ts";
 import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";
 import { caseCount } from "../../../support/cases.ts";
+import { findLayoutOverlaps } from "../../../support/layoutChecks.ts";
 
 const stages = [
   { name: "1920x1080", width: 1604, height: 830 },
@@ -225,6 +227,9 @@ describe("the map of regions", () => {
     const layout = computeFullLayout(stage, cast);
     const arc = layoutQuorumArc(layout, config, replicaId(1), 120);
     if (writeQuorum === 1) return expect(arc).toBeUndefined();
+    const routes = layout.clients.flatMap(({ clientId }) => layout.pathBetween(clientId, replicaId(1)) ?? []);
+    const { label } = assertDefined(arc, "an arc");
+    expect(routes.flatMap(flattenPath).filter((line) => segmentIntersectsBox(line, label))).toEqual([]);
     const [leader, ...copies] = layout.replicas;
     const copy = assertDefined(copies[writeQuorum - 2], "the W-th copy");
     const edge = distance(assertDefined(leader, "the leader"), copy) - layout.sizes.outerRadius - layout.sizes.linkGap;
@@ -283,4 +288,19 @@ it.each([276, 282, 288])("keeps everything apart on a phone's stage of %i pixels
   const covering = boxes.flatMap((box, at) => boxes.slice(at + 1).filter((other) => overlapArea(box, other) > 0));
   expect(distances).toHaveLength(3);
   expect(covering).toEqual([]);
+});
+
+it.each([
+  { width: 854, height: 568 },
+  { width: 1124, height: 696 },
+])("moves no replica or client when an item is followed: $width", (size) => {
+  const input = { ...castOf({ counts: [1, 1, 1], trips: [70.5, 236, 187] }), scope: "plain" } as const;
+  const listPlaces = ({ replicas, clients }: StageLayout) => [
+    ...replicas.map(({ x, y }) => ({ x, y })),
+    ...clients.map(({ clientBox }) => clientBox),
+  ];
+  const following = computeFullLayout(size, { ...input, variants: listFollowingVariants("plain", true) });
+  expect(following.sizes.copySpace).toBeDefined();
+  expect(findLayoutOverlaps(following)).toEqual([]);
+  expect(listPlaces(following)).toEqual(listPlaces(computeFullLayout(size, input)));
 });

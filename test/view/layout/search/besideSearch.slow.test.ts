@@ -132,7 +132,7 @@ it("a presentation has 24 px labels unless they would cost terms or queues", () 
     return Math.round(13 * findProjectorGrowth(pageTextSize / 13, computeLayout));
   };
   expect([findTextSize(720, 3), findTextSize(1280, 5), findTextSize(720, 5), findTextSize(720, 9)]).toEqual([
-    24, 24, 21, 16,
+    24, 24, 21, 18,
   ]);
   expect(findTextSize(2560, 3, 32)).toBe(32);
 });

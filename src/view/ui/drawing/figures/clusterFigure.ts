@@ -183,7 +183,7 @@ export class ClusterFigure {
     this.#followingLayer?.drawCopies(frame);
     this.#movement?.start();
     this.#messages.prepare(frame, layout, uiState);
-    this.#messages.draw(frame, this.#linkLabels, { ...view, isTooFast });
+    this.#messages.draw(frame, this.#listFixedLabels(), { ...view, isTooFast });
   }
 
   /** Draws the messages of a frame in the layout of the last `draw`, without touching any other element. */
@@ -192,7 +192,16 @@ export class ClusterFigure {
     const frame = withCurrentMembers(fullFrame);
     // Key frames alone would miss most short messages, and make the links' rates noisy.
     this.#observe(frame, view.realNow);
-    this.#messages.draw(frame, this.#linkLabels, { ...view, isTooFast: frame.isPlaying && this.#traffic.isTooFast });
+    this.#messages.draw(frame, this.#listFixedLabels(), {
+      ...view,
+      isTooFast: frame.isPlaying && this.#traffic.isTooFast,
+    });
+  }
+
+  /** The labels that a labelled message must not cover. */
+  #listFixedLabels(): readonly Box[] {
+    const arcLabel = this.#wait?.getLabelBox();
+    return arcLabel === undefined ? this.#linkLabels : [...this.#linkLabels, arcLabel];
   }
 
   /** CSS pixels for each stage unit. Only a presented stage grows more than the rest of the page. */

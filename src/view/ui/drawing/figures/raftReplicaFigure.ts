@@ -40,7 +40,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
     const { realNow, isSlowMotion, isAnimated, isOpen, lostCount } = uiState;
     const isPlainDetail = detail === "plain";
     // A learner's ring fills up as it catches up.
-    body.glyph.draw(model, model.nonVoter?.isRemoved === false ? model.nonVoter.progress : undefined, !namesFollower);
+    body.glyph.draw(model, model.nonVoter?.isRemoved === false ? model.nonVoter.progress : undefined);
     card.cells.draw(strip, isAnimated);
     writeAttributes(card.cells.rule, { class: model.isLossPending ? "stage-at-risk" : "lost" });
     const lag = lagFilter.isSettled(model.lag !== "", realNow, isSlowMotion) ? model.lag : "";

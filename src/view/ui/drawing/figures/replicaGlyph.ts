@@ -38,7 +38,7 @@ export function createGlyphBase<Rings, Body extends "path" | "circle">(
   const name = appendSvg(element, "text", "stage-glyph-name centred");
   const termLabel = appendSvg(element, "text", "stage-term centred");
   const resize = ({ discRadius: radius, outerRadius }: GlyphSizes) => {
-    writeAttribute(focus, "r", outerRadius + 5);
+    writeAttribute(focus, "r", outerRadius + Math.min(5, radius / 9));
     writeAttributes(outline, { r: radius, "stroke-width": Math.max(1.5, radius / 22) });
     const arm = radius * 0.42;
     const d = `M${-arm} ${-arm}L${arm} ${arm}M${-arm} ${arm}L${arm} ${-arm}`;
@@ -60,6 +60,8 @@ export function createReplicaGlyph(parent: Element) {
   }));
   const { element, disc: body, name, termLabel: term } = frame;
   const { track, progressRing, countdown, leaderRing } = frame.backLayer;
+  // On a small glyph, this tag extends the body behind the term, which would otherwise have to be a bare number.
+  const tag = element.insertBefore(appendSvg(element, "rect", "stage-term-tag"), name);
   let sizes: GlyphSizes | undefined;
   let drawnKey = "";
 
@@ -72,14 +74,10 @@ export function createReplicaGlyph(parent: Element) {
     writeAttributes(leaderRing, { r: next.leaderRing, "stroke-width": next.leaderRingWidth });
   };
 
-  /**
-   * `copyProgress` is a learner's catch-up progress, from 0 to 1, which is shown instead of the election countdown. In a
-   * large cluster, every term is a bare number unless the word fits a candidate too.
-   */
+  /** `copyProgress` is a learner's catch-up progress, from 0 to 1, which is shown instead of the election countdown. */
   const draw = (
     model: Pick<ReplicaViewModel, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number },
     copyProgress?: number,
-    isLargeCluster = false,
   ) => {
     if (sizes === undefined) return;
     const { discRadius, diamondRadius, detail } = sizes;
@@ -88,7 +86,7 @@ export function createReplicaGlyph(parent: Element) {
     const remaining = hidesCountdown || copyProgress !== undefined ? 0 : model.countdown;
     const steps = remaining === undefined ? undefined : Math.ceil(remaining * COUNTDOWN_STEPS);
     const isLast = remaining !== undefined && remaining < COUNTDOWN_WARNING;
-    const key = `${model.shape} ${model.term} ${model.hue} ${model.name} ${steps} ${isLast} ${copyProgress} ${isLargeCluster}`;
+    const key = `${model.shape} ${model.term} ${model.hue} ${model.name} ${steps} ${isLast} ${copyProgress}`;
     if (key === drawnKey) return;
     drawnKey = key;
     writeAttribute(element, "data-shape", model.shape);
@@ -109,16 +107,17 @@ export function createReplicaGlyph(parent: Element) {
     }
     const isDead = model.shape === "dead";
     const label = `term ${model.term}`;
-    const { hasNumber, showsTermWord, hasShortWord, nameY, termAt } =
-      model.shape === "candidate" ? diamondTextMetrics(sizes, label) : glyphTextMetrics(discRadius);
-    const fitsShortWord = hasShortWord && model.term < 10;
+    const metrics = model.shape === "candidate" ? diamondTextMetrics(discRadius) : glyphTextMetrics(discRadius);
+    const { hasNumber, nameY, termAt, term: height } = metrics;
+    const width = height * (label.length * CHARACTER_WIDTH_EM + TAG_PADDING_EM);
+    writeAttributes(tag, { x: -width / 2, y: termAt - height / 2, width, height: height + 1, rx: height / 3 });
+    setVisible(tag, !isDead && hasNumber);
     writeAttribute(name, "y", nameY);
     writeAttribute(term, "y", termAt);
     setVisible(name, !isDead);
     setVisible(term, !isDead && hasNumber);
     writeText(name, model.name);
-    const hidesTerm = isLargeCluster && !diamondTextMetrics(sizes, "term 99").showsTermWord;
-    writeText(term, (showsTermWord || fitsShortWord) && !hidesTerm ? label : String(model.term));
+    writeText(term, label);
   };
 
   return { element, resize, draw };
@@ -131,46 +130,31 @@ const MIN_FONT_PX = 13;
 const SMALL_NAME_PX = 16;
 const SMALL_TERM_PX = 15;
 
-/** Minimum disc radii for the line under the name: a word and a number, or "term" and one digit. */
+/** From this radius, a word and a number fit inside the disc under the name. */
 const WORD_RADIUS = 33;
-const SHORT_WORD_RADIUS = 25;
 
 /** Returns the font sizes and vertical offsets of a disc's two text lines, and how much fits on the second. */
 export function glyphTextMetrics(disc: number) {
   const hasNumber = disc >= MIN_TERM_RADIUS;
-  const hasShortWord = disc >= SHORT_WORD_RADIUS;
   const showsTermWord = disc >= WORD_RADIUS;
-  const isTight = hasShortWord && !showsTermWord;
   return {
     hasNumber,
-    hasShortWord,
     showsTermWord,
     name: Math.round(Math.max(disc * 0.68, Math.min(disc * 1.4, clampBetween(MIN_FONT_PX, disc, SMALL_NAME_PX)))),
-    nameY: hasNumber ? -disc * (showsTermWord ? 0.14 : isTight ? 0.27 : 0.2) : 0,
+    nameY: hasNumber ? -disc * (showsTermWord ? 0.14 : 0.3) : 0,
     term: Math.max(MIN_FONT_PX, Math.round(Math.max(disc * 0.27, Math.min(disc * 0.34, SMALL_TERM_PX)))),
-    termAt: disc * (isTight ? 0.32 : showsTermWord ? 0.46 : 0.5),
+    termAt: disc * (showsTermWord ? 0.46 : 0.36),
   };
 }
 
-/** Average size of a character in the term label, as a share of the font size. */
-const CHARACTER = { width: 0.55, height: 0.75 };
+/** The average width of a character in the term label, and the space around the label on its tag. */
+const CHARACTER_WIDTH_EM = 0.55;
+const TAG_PADDING_EM = 0.2;
 
-/** A diamond narrows quickly, so its term is closer to the centre, and is a bare number unless all of `label` fits. */
-function diamondTextMetrics(
-  { discRadius, diamondRadius }: GlyphSizes,
-  label: string,
-): ReturnType<typeof glyphTextMetrics> {
+/** A diamond narrows quickly, so its term is closer to the centre. */
+function diamondTextMetrics(discRadius: number): ReturnType<typeof glyphTextMetrics> {
   const metrics = glyphTextMetrics(discRadius);
-  const termAt = Math.max(6, discRadius * 0.24);
-  const showsTermWord =
-    termAt + (metrics.term * (CHARACTER.height + label.length * CHARACTER.width)) / 2 <= diamondRadius;
-  return {
-    ...metrics,
-    showsTermWord,
-    hasShortWord: false,
-    termAt,
-    nameY: metrics.hasNumber ? -discRadius * 0.3 : 0,
-  };
+  return { ...metrics, termAt: Math.max(6, discRadius * 0.24), nameY: metrics.hasNumber ? -discRadius * 0.3 : 0 };
 }
 
 /**

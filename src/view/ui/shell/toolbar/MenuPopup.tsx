@@ -76,7 +76,7 @@ export default function MenuPopup(props: PopupProps) {
       </Submenu>
       <ActionItems ids={["timeline"]} />
       <Separator />
-      <ActionItems ids={["view-drill", "lessons", "present"]} />
+      <ActionItems ids={["view-drill", "lessons", "glossary", "present"]} />
       {isInLesson ? <ActionItems ids={["leaveLessons"]} /> : null}
       <Separator />
       <Submenu name="Faults">
@@ -110,7 +110,7 @@ export default function MenuPopup(props: PopupProps) {
       <Submenu name="Help">
         <ActionItems ids={["keys"]} />
         <SingleKeysItem />
-        <ActionItems ids={["glossary", "about"]} />
+        <ActionItems ids={["about"]} />
       </Submenu>
     </PopupMenu>
   );

@@ -1,4 +1,4 @@
-// Tests that the term label fits inside a replica's glyph.
+// Tests that the term label fits on a replica's glyph.
 import { expect, it } from "vitest";
 import { computeGlyphSizes } from "../../../../../src/view/layout/stage/stageSizes.ts";
 import { createReplicaGlyph, glyphTextMetrics } from "../../../../../src/view/ui/drawing/figures/replicaGlyph.ts";
@@ -13,11 +13,11 @@ function lineIn(disc: number, term: number, shape: "follower" | "candidate" = "f
   const line = figure.element.querySelector(".stage-term");
   const [size, at] = ["font-size", "y"].map((name) => Number(line?.getAttribute(name)));
   if (line === null || size === undefined || at === undefined) throw new Error("There is no line for the term.");
-  const low = at + (size * LETTER.height) / 2;
+  const tag = figure.element.querySelector(".stage-term-tag");
+  const [top = 0, width = 0, height = 0] = ["y", "width", "height"].map((name) => Number(tag?.getAttribute(name)));
   const text = line.textContent ?? "";
-  const half =
-    shape === "candidate" ? computeGlyphSizes(disc / 40).diamondRadius - low : Math.sqrt(disc ** 2 - low ** 2);
-  return { text, spare: 2 * half - text.length * size * LETTER.width };
+  const spareHeight = Math.min(at - top, top + height - at) - (size * LETTER.height) / 2;
+  return { text, width, spare: Math.min(width - text.length * size * LETTER.width, spareHeight) };
 }
 
 it("never closes a learner's progress ring, which would look like the leader's", () => {
@@ -30,21 +30,18 @@ it("never closes a learner's progress ring, which would look like the leader's",
   expect([0.5, 1].map(isDrawn)).toEqual([true, false]);
 });
 
-it("keeps the term inside the disc", () => {
+it.each(["follower", "candidate"] as const)('writes the word "term" on a tag of its colour for every %s', (shape) => {
   for (let disc = 18; disc <= 80; disc += 1)
-    for (const term of [1, 9, 12]) expect(lineIn(disc, term).spare, `term ${term} in ${disc} px`).toBeGreaterThan(0);
+    for (const term of [1, 9, 12, 38]) {
+      const { text, spare } = lineIn(disc, term, shape);
+      expect(text).toBe(`term ${term}`);
+      expect(spare, `term ${term} in ${disc} px`).toBeGreaterThan(0);
+    }
 });
 
-it('includes the word "term" in a presentation with five replicas', () => {
-  // Radii of the discs in windows of 1440x900 and 1920x1080 pixels.
-  for (const disc of [32.3, 28]) expect(lineIn(disc, 2).text).toBe("term 2");
-});
-
-it("keeps the term inside a candidate's diamond", () => {
+it("keeps the term's tag short of the glyph's links", () => {
   for (let disc = 18; disc <= 80; disc += 1)
-    for (const term of [1, 38])
-      expect(lineIn(disc, term, "candidate").spare, `term ${term} in ${disc} px`).toBeGreaterThan(0);
-  expect(lineIn(40, 38, "candidate").text).toBe("term 38");
+    expect(lineIn(disc, 38).width / 2).toBeLessThan(computeGlyphSizes(disc / 40).outerRadius + 2.5);
 });
 
 it("writes a name of at least 13 px on the small discs of a large cluster", () => {

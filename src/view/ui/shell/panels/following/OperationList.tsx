@@ -111,7 +111,7 @@ export function OperationList({ item }: { readonly item: FollowedItem | undefine
       tabIndex={0}
     >
       {item === undefined || item.operations.length === 0 ? (
-        <p className="note pad-y-1">Your writes and reads appear here, each with its outcome.</p>
+        <p className="note pad-y-1">Your writes and reads appear here.</p>
       ) : (
         <ol>
           {item.operations.map((operation) => (
