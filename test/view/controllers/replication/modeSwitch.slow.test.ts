@@ -1,6 +1,7 @@
 // The results by mode across the replays, branches and links that a switch to leaderless mode brings with it.
-import { expect, it, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
+import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { linkFragment, readLink } from "../../../../src/data/link/link.ts";
 import type { ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
@@ -11,7 +12,7 @@ import { redoRun, switchBranch, undoRun } from "../../../../src/view/controllers
 import { toggleSharding } from "../../../../src/view/controllers/shards/shardSettings.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { describeModeResult } from "../../../../src/view/narration/writes/modeResultText.ts";
-import { selectComparedModes } from "../../../../src/view/store/writes/modeResults.ts";
+import { selectComparedModes, selectFairComparison } from "../../../../src/view/store/writes/modeResults.ts";
 import { buildPartitionPresets, sidesToGroups } from "../../../../src/view/ui/shell/partition/partitionSides.ts";
 import { captureOpenRun, openRunContent } from "../../../../src/view/ui/shell/share/runContent.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
@@ -131,5 +132,66 @@ it("keeps the headline on the modes when two automatic writes conflict", async (
   await vi.waitFor(() => expect(readResults(page).at(-1)).toBe("leaderless: 0 lost, 0 failed"));
   await partitionAndHeal(page, 17, 25);
   expect(page.store.getState().conflict?.since).toBe(seconds(17));
-  expect(selectStory(page.store.getState()).headline).toMatch(/^Leaderless mode lost nothing, but/);
+  expect(selectStory(page.store.getState()).headline).toMatch(/^Leaderless mode lost nothing, with/);
+});
+
+describe("the toolbar's comparison", () => {
+  const listFairModes = ({ store }: HeadlessPage) => selectFairComparison(store.getState()).map(({ mode }) => mode);
+
+  it("begins when the second mode meets the first mode's fault, and ends at a further fault", async () => {
+    const page = await tryModes("asynchronous");
+    await setReplicationMode(page, "quorum");
+    await seek(page, 17);
+    expect([readResults(page).length, listFairModes(page)]).toEqual([2, []]);
+    await partitionAndHeal(page, 17);
+    expect(listFairModes(page)).toEqual(["asynchronous", "quorum"]);
+    await dispatchCommand(page, { kind: "crash", replicaId: replicaId(2) });
+    await seek(page, 28);
+    expect([readResults(page).length, listFairModes(page)]).toEqual([2, []]);
+  });
+
+  it("is not made if a fault lasts across the switch", async () => {
+    const page = await createHeadlessPage();
+    for (const id of [2, 3]) await dispatchCommand(page, { kind: "crash", replicaId: replicaId(id) });
+    await seek(page, 5);
+    await setReplicationMode(page, "synchronous");
+    await seek(page, 6.5);
+    expect([readResults(page).length, listFairModes(page)]).toEqual([2, []]);
+  });
+
+  it.each([
+    ["leader", ["asynchronous", "synchronous"]],
+    ["follower", []],
+  ])("tells a second isolated %s from an isolated leader", async (role, modes) => {
+    const page = await createHeadlessPage();
+    const isolate = async (wantedRole: string, at: number) => {
+      await seek(page, at);
+      const target = page.store.getState().replicas.find((replica) => replica.role === wantedRole);
+      await dispatchCommand(page, { kind: "isolate", replicaId: assertDefined(target, wantedRole).replicaId });
+      await seek(page, at + 3);
+      await dispatchCommand(page, { kind: "heal" });
+      await seek(page, at + 6);
+    };
+    await setReplicationMode(page, "asynchronous");
+    await isolate("leader", 3);
+    await setReplicationMode(page, "synchronous");
+    await isolate(role, 10);
+    expect([readResults(page).length, listFairModes(page)]).toEqual([2, modes]);
+  });
+
+  it("includes a replay of one mode's faults, also through a link, but not a replay of two modes' faults", async () => {
+    const page = await tryModes("asynchronous");
+    await setReplicationMode(page, "leaderless");
+    await vi.waitFor(() => expect(listFairModes(page)).toEqual(["asynchronous", "leaderless"]));
+    const link = readLink(linkFragment(await captureOpenRun(page)));
+    if (!link.ok) throw new Error(link.problem);
+    const other = await createHeadlessPage();
+    await openRunContent(other, link.content, true);
+    await vi.waitFor(() => expect(listFairModes(other)).toEqual(["asynchronous", "leaderless"]));
+
+    const longer = await tryModes("asynchronous", "quorum");
+    await setReplicationMode(longer, "leaderless");
+    await vi.waitFor(() => expect(readResults(longer).at(-1)).toBe("leaderless: 0 lost, 0 failed"));
+    expect(listFairModes(longer)).toEqual([]);
+  });
 });

@@ -32,6 +32,16 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   },
   { term: "committed", definition: "Stored on enough replicas to be permanent.", synonyms: [] },
   {
+    term: "unknown outcome",
+    definition: "The client stopped waiting for a write, which may still take effect or be acknowledged late.",
+    synonyms: ["timeout", "late"],
+  },
+  {
+    term: "at risk",
+    definition: "Acknowledged, but only on replicas that a new leader has left behind, or would.",
+    synonyms: [],
+  },
+  {
     term: "lost write",
     definition: "A write that was acknowledged and later dropped, other than by a restore.",
     synonyms: ["rollback", "durability"],
