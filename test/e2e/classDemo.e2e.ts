@@ -127,32 +127,35 @@ test("the class sees what a slow follower and a partition cost in each mode", { 
 
   await chooseMode(page, "Quorum");
   const switchedAt = await readSeconds(page);
-  await expect(modeResults(page).first()).toContainText(`Async: ${lost} lost,`);
-  const asynchronous = (await modeResults(page).first().textContent()) ?? "";
+  // The new mode has met no fault yet, so there is nothing to compare.
+  await expect(verdict(page)).toHaveText(new RegExp(`^${lost} writes lost`));
   await slowAndRestore(page, QUEUE);
   await partitionInHalves(page);
   await expect(headline(page)).toHaveText(/^r\d lacks a majority and cannot acknowledge writes\.$/);
   await heal(page);
-  const failed = await readNumber(headline(page), /^Quorum mode lost nothing, but (\d+) writes failed\.$/);
+  const failed = await readNumber(headline(page), /^Quorum mode lost nothing, with (\d+) writes unknown\.$/);
   await expect(story(page)).toContainText(`Asynchronous mode lost ${lost} writes`);
-  const quorum = `Quorum: 0 lost, ${failed} failed`;
+  await expect(modeResults(page).first()).toContainText(`Async: ${lost} lost`);
+  const asynchronous = ((await modeResults(page).first().textContent()) ?? "").trim();
+  const quorum = `Quorum: 0 lost, ${failed} unknown`;
   await expect(modeResults(page)).toHaveText([asynchronous, quorum]);
   const end = await readSeconds(page);
   await skipTo(page, switchedAt + 1);
-  await expect(modeResults(page)).toHaveText([asynchronous, "Quorum: 0 lost, 0 failed"]);
+  await expect(verdict(page)).toHaveText(new RegExp(`^${lost} writes lost`));
   await skipTo(page, end);
 
   await chooseMode(page, "Leaderless");
   await expect(headline(page)).toHaveText("There is no leader. Any replica accepts writes.");
-  await expect(modeResults(page).last()).toHaveText(/^Leaderless replay: 0 lost,\s+[1-9]\d* failed$/);
-  await expect(story(page)).toContainText("In a replay of all the earlier faults, leaderless mode lost nothing, but");
+  // The replay has met the faults of both earlier modes.
+  await expect(verdict(page)).toHaveText(/^[1-9]\d* writes unknown/);
+  await expect(story(page)).toContainText("In a replay of all the earlier faults, leaderless mode lost nothing, with");
   await slowAndRestore(page, /^(\d+) stale$/);
-  // The minority stores the writes that fail there, so each side lacks something.
+  // The minority stores the writes that time out there, so each side lacks something.
   await partitionInHalves(page, 5);
   await expect(headline(page)).toHaveText("r1 and r5 are isolated. r1's client cannot write.");
   await heal(page);
-  const last = await readNumber(headline(page), /^Leaderless mode lost nothing, but (\d+) writes failed\.$/);
-  const leaderless = `Leaderless: 0 lost, ${last} failed`;
+  const last = await readNumber(headline(page), /^Leaderless mode lost nothing, with (\d+) writes unknown\.$/);
+  const leaderless = `Leaderless: 0 lost, ${last} unknown`;
   await expect(modeResults(page)).toHaveText([asynchronous, leaderless]);
   await expectAccessible(page, "the results of three modes");
 
@@ -169,5 +172,5 @@ test("the class sees what a slow follower and a partition cost in each mode", { 
   await otherUserPage.setViewportSize({ width: 390, height: 844 });
   await expect(verdict(otherUserPage)).toBeInViewport({ ratio: 0.99 });
   await button(otherUserPage, `${asynchronous} ${leaderless}`).click();
-  await expect(otherUserPage.getByRole("dialog")).toContainText(`and lost none of them. ${failed} writes failed:`);
+  await expect(otherUserPage.getByRole("dialog")).toContainText(`and lost none of them. ${failed} writes unknown (`);
 });

@@ -100,7 +100,7 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   await expect(headline(page)).toContainText("r1's client must wait");
   await expect.poll(() => readCardValue(leader(page), "commit")).toBeGreaterThan(majority);
   await openPanel(page, "Write");
-  await expect(receipt(page, "€29.90")).toContainText("outcome unknown: it may have succeeded");
+  await expect(receipt(page, "€29.90")).toContainText("outcome unknown to its client");
   await close.click();
   expect(await readCardValue(minority, "commit")).toBe(committed);
 
@@ -110,7 +110,7 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   await expect(replica(page, "r1", /follower of r[23]/)).toContainText("up to date");
   await expect((await events(page)).filter({ hasText: "r1 rolled back" }).first()).toBeVisible();
   expect(await counter(page, "lost")).toBe(0);
-  await expect(page.getByRole("status", { name: /^Guarantees: \d+ writes failed, none lost$/ })).toBeVisible();
+  await expect(page.getByRole("status", { name: /^Guarantees: \d+ writes unknown.*, nothing lost$/ })).toBeVisible();
 });
 
 test("in asynchronous mode, an isolated leader's acknowledged writes are lost on healing and counted", {

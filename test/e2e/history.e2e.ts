@@ -74,7 +74,7 @@ test("a question shows no single replica, and the cure shows no old warning", { 
   await playUntil(page, page.getByRole("heading", { name: /c1 reads the old price/ }));
   await expect(diagram).toContainText("a single replica would hold");
   await playUntil(page, page.getByRole("heading", { name: /c1 gets no answer/ }));
-  await expect(diagram).toContainText("gets no answer");
+  await expect(diagram).toContainText("reads, failed");
   await expect(diagram).not.toContainText("single replica");
 });
 

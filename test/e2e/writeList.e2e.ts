@@ -60,16 +60,16 @@ test("a lost write leads to its explanation, and to a moment at which it was onl
   await expect((await openList(page, /^\d+ at risk/)).first()).toContainText("At risk.");
 });
 
-test("a failed write has an outcome and a cause, and the run waits while the list is open", { tag: "@long" }, async ({
-  page,
-}) => {
+test("an unsuccessful write has an outcome and a cause, and the run waits while the list is open", {
+  tag: "@long",
+}, async ({ page }) => {
   await openRun(page);
-  const failed = await openList(page, /^\d+ failed writes/);
+  const failed = await openList(page, /^\d+ unsuccessful writes/);
   await expect(failed.last()).toContainText(/Outcome unknown\. [A-Z].*\./);
-  await expectAccessible(page, "the list of failed writes");
+  await expectAccessible(page, "the list of unsuccessful writes");
   await page.keyboard.press("Escape");
   await play(page);
-  await (await openCounts(page)).getByRole("button", { name: /^\d+ failed writes/ }).click();
+  await (await openCounts(page)).getByRole("button", { name: /^\d+ unsuccessful writes/ }).click();
   await expect(page.getByRole("button", { name: "Play", exact: true, includeHidden: true })).toBeAttached();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();

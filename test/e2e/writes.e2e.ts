@@ -92,7 +92,7 @@ test("in synchronous mode a dead replica leaves the outcome unknown after two se
   await expect(written).toContainText("pending");
   await expect(written).toContainText("2 of 3 replicas, r3 pending");
   await seekAndWait(page, 8.5);
-  await expect(written).toContainText("outcome unknown: it may have succeeded");
+  await expect(written).toContainText("outcome unknown to its client");
   await expect(written.getByRole("button", { name: "Retry with the same request id" })).toBeVisible();
 
   await chooseReplicaAction(page, replica(page, "r3", "down"), "Restart");

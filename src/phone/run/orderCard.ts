@@ -87,7 +87,7 @@ export function buildOrderCard(run: Run, phoneNumber: number): OrderCard | undef
       isLost: false,
     };
   }
-  const lossOf = createLossLookup(run.state, truth);
+  const lossOf = createLossLookup(run.state, truth, { foreseesFailover: false });
   const outcomes = listUserWriteOutcomes(receipts, lossOf);
   const receipt = receiptFrame(run.state, truth.lineage, record, lossOf);
   const { outcome } = receipt;

@@ -64,7 +64,7 @@ function drawFault(rng: RngState, hosts: number): readonly [Command, Command] {
 }
 
 const ADMITS_FAILURES =
-  /failing|stopped|stalled|cannot|Only .* can write|must wait|No (?:shard|client)|Neither|elect|isolated|paused|down|remain|missing|unavailable|available without|new leader/;
+  /failing|unsuccessful|stopped|stalled|cannot|Only .* can write|must wait|No (?:shard|client)|Neither|elect|isolated|paused|down|remain|missing|unavailable|available without|new leader/;
 
 /** Returns what contradicts a headline that stayed on screen during `events`. */
 function findContradiction(
@@ -75,7 +75,7 @@ function findContradiction(
   const failures = events.filter((event) => getFailedKind(event) !== undefined);
   const hasWritten = events.some((event) => getSucceededKind(event, DEFAULT_WORKLOAD.clientTimeout) === "writes");
   if (/catching up/.test(headline)) return "catching up never ends";
-  if (/failing/.test(headline) && failures.length === 0) return "nothing failed";
+  if (/failing|unsuccessful/.test(headline) && failures.length === 0) return "nothing failed";
   if (failures.length > 2 && !ADMITS_FAILURES.test(headline)) return "clients keep failing";
   const hasStuckClient = clientIds(3).some((id) => {
     const own = events.filter((event) => event.source === "client" && event.clientId === id);

@@ -40,7 +40,6 @@ function versionSortKey({ term, logIndex, stamp }: Version): number {
 
 const TRUE = ACKNOWLEDGED_ITEM_STATES.indexOf("true");
 const DELETED = ACKNOWLEDGED_ITEM_STATES.indexOf("deleted");
-const DELETE_LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("deleteLost");
 const LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
 
 const byteOf = (itemState: ReplicaItemState) => REPLICA_ITEM_STATES.indexOf(itemState);
@@ -57,9 +56,8 @@ const LACKING_STATES = [MISSING, OUTDATED, GHOST, INCOMING];
 
 /** The state of an item by its newest acknowledged write, as an index into {@link ACKNOWLEDGED_ITEM_STATES}. */
 function acknowledgedStateOf({ item, write }: ItemTruth, lossOf: LossLookup): number {
-  const isLost = lossOf(write) === "lost";
-  if (item === undefined) return isLost ? DELETE_LOST : DELETED;
-  return isLost ? LOST : TRUE;
+  if (item === undefined) return DELETED;
+  return lossOf(write) === "lost" ? LOST : TRUE;
 }
 
 /** The newest acknowledged version of each item, by the item's position. */

@@ -10,9 +10,17 @@ import { NO_WRITES } from "./writeTally.ts";
 /** Returns undefined for a write that the cluster will keep. */
 export type LossLookup = (write: Pick<AcknowledgedWrite, "requestId" | "isLost"> | undefined) => WriteLoss | undefined;
 
-export function createLossLookup(cluster: ClusterView, truth: GroundTruth): LossLookup {
+/**
+ * Without `foreseesFailover`, a write is at risk only once a new leader lacks it. That is for the students' orders,
+ * because a lesson asks what a failover will do to them.
+ */
+export function createLossLookup(
+  cluster: ClusterView,
+  truth: GroundTruth,
+  { foreseesFailover = true } = {},
+): LossLookup {
   const losses = computeLosses(cluster, { truth, lostTally: NO_WRITES });
-  const writesAtRisk = [...losses.pending, ...listStrandedWrites(cluster, truth, losses)];
+  const writesAtRisk = [...losses.pending, ...(foreseesFailover ? listStrandedWrites(cluster, truth, losses) : [])];
   const lossByRequest = new Map([
     ...[...losses.doomed].map(({ requestId }) => [requestId, "lost"] as const),
     ...writesAtRisk.map(({ requestId }) => [requestId, "atRisk"] as const),

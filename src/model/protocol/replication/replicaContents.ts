@@ -27,7 +27,6 @@ export const ACKNOWLEDGED_ITEM_STATES = [
   "unknown", // No write of the item has been acknowledged yet.
   "true",
   "deleted",
-  "deleteLost", // Deleted, and the delete is lost: replicas that still hold the item will keep it.
   "lost", // Present, and the acknowledged write that put the item into the store is lost.
 ] as const;
 export type AcknowledgedItemState = (typeof ACKNOWLEDGED_ITEM_STATES)[number];

@@ -13,6 +13,7 @@ import { ItemLedger } from "../../../../src/model/observers/replication/itemStat
 import { mirrorOf } from "../../../../src/model/observers/replication/replicaMirror.ts";
 import { recallNow } from "../../../../src/model/observers/search/recallProbe.ts";
 import { computeLosses } from "../../../../src/model/observers/writes/lostWrites.ts";
+import { listStrandedWrites } from "../../../../src/model/observers/writes/strandedWrites.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { compareVersions, type Item, type Version } from "../../../../src/model/protocol/item.ts";
 import {
@@ -88,7 +89,7 @@ function awaitsRefresh(run: InlineRun, slot: number, id: string, { term, logInde
   return entry.operation.kind === "put" || replica.refresh.store.items.has(id);
 }
 
-function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaItemState {
+function referenceWithoutLoss(run: InlineRun, slot: number, id: string): ReplicaItemState {
   const member = assertDefined(run.state.replicas[slot], "a member");
   if (!member.alive) return "absent";
   const truth = monitorOf(run.state).truth.latestById.get(id);
@@ -113,14 +114,23 @@ function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaIt
     return truth?.item === undefined ? "absent" : "unconfirmedDelete";
   if (onItsWay) return "onItsWay";
   if (truth?.item === undefined) return "absent";
-  return countsAsLost(run, id) ? "lost" : "missing";
+  return "missing";
 }
 
-/** As the page's counters do: gone or doomed, and no longer only at risk. */
-function countsAsLost({ state }: InlineRun, id: string): boolean {
-  const write = monitorOf(state).truth.latestById.get(id)?.write;
-  const { doomed, pending } = computeLosses(state, monitorOf(state));
-  return write !== undefined && (write.isLost || doomed.has(write)) && !pending.includes(write);
+/** As the page's counters do. */
+function referenceLoss({ state }: InlineRun, id: string): "atRisk" | "lost" | undefined {
+  const monitor = monitorOf(state);
+  const write = monitor.truth.latestById.get(id)?.write;
+  if (write === undefined) return undefined;
+  const losses = computeLosses(state, monitor);
+  if ([...losses.pending, ...listStrandedWrites(state, monitor.truth, losses)].includes(write)) return "atRisk";
+  return write.isLost || losses.doomed.has(write) ? "lost" : undefined;
+}
+
+function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaItemState {
+  const itemState = referenceWithoutLoss(run, slot, id);
+  const isLacking = ["missing", "outdated", "ghost", "onItsWay"].includes(itemState);
+  return (isLacking && referenceLoss(run, id)) || itemState;
 }
 
 function countIn({ itemStates }: ReplicaHoldings, name: ReplicaItemState): number {
@@ -130,8 +140,8 @@ function countIn({ itemStates }: ReplicaHoldings, name: ReplicaItemState): numbe
 function referenceTruth(run: InlineRun, id: string): AcknowledgedItemState {
   const truth = monitorOf(run.state).truth.latestById.get(id);
   if (truth === undefined) return "unknown";
-  if (truth.item === undefined) return countsAsLost(run, id) ? "deleteLost" : "deleted";
-  return countsAsLost(run, id) ? "lost" : "true";
+  if (truth.item === undefined) return "deleted";
+  return referenceLoss(run, id) === "lost" ? "lost" : "true";
 }
 
 function expectRight(

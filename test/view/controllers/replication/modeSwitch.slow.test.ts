@@ -176,7 +176,7 @@ describe("the toolbar's comparison", () => {
     await isolate("leader", 3);
     await setReplicationMode(page, "synchronous");
     await isolate(role, 10);
-    expect([readResults(page).length, listFairModes(page)]).toEqual([2, modes]);
+    expect([readResults(page).length, listFairModes(page)]).toEqual([3, modes]);
   });
 
   it("includes a replay of one mode's faults, also through a link, but not a replay of two modes' faults", async () => {

@@ -157,7 +157,7 @@ describe("the captions of a followed write", () => {
     expect((await walk.stepUntil()).at(-1)).toMatch(/^The deleted item is back/);
   });
 
-  it("do not call a read stale for returning the sibling that outlives a delete", async () => {
+  it("call a read stale, as the counter does, if it returns the sibling that outlives a delete", async () => {
     const walk = await startLeaderless(5, { conflictRule: "siblings" });
     await walk.give(HALVES);
     await walk.write(3, 10);
@@ -166,8 +166,10 @@ describe("the captions of a followed write", () => {
     await walk.wait(1_000);
     await walk.give({ kind: "heal" });
     await walk.wait(20_000);
+    const staleCount = walk.store.getState().searchQuality?.stale ?? 0;
     await walk.read(1);
-    expect((await walk.stepUntil()).at(-1)).toMatch(/^c1 read €10 through r1\./);
+    expect((await walk.stepUntil()).at(-1)).toMatch(/^c1 read €10 through r1, missing its own write\./);
+    expect(walk.store.getState().searchQuality?.stale).toBe(staleCount + 1);
   });
 
   it("leave a write unknown that only stopped replicas have logged", async () => {

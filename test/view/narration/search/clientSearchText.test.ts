@@ -54,7 +54,7 @@ describe("describing a client's search", () => {
     );
     expect(describeSearchQuality(search)).toBe("Correct: recall 100% at the time of the search.");
     const incomplete = { ...search, recall: 0.8 };
-    expect(describeSearchQuality(incomplete)).toBe("Incomplete: recall 80% at the time of the search.");
+    expect(describeSearchQuality(incomplete)).toBe("Inexact: recall 80% at the time of the search.");
   });
 
   it("lists the quorum and explains which replica answered", () => {

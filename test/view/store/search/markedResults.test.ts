@@ -18,6 +18,7 @@ import { compareSearch, type SearchableRun } from "../../../../src/host/searchCo
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { computeLosses } from "../../../../src/model/observers/writes/lostWrites.ts";
+import { listStrandedWrites } from "../../../../src/model/observers/writes/strandedWrites.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { compareVersions, type Item } from "../../../../src/model/protocol/item.ts";
@@ -68,7 +69,9 @@ function faultOf(
   const held = storeOf(run, server).get(item.id);
   const isCurrent = held !== undefined && saved !== undefined && compareVersions(held.version, saved.version) === 0;
   const isOlder = saved !== undefined && (held === undefined || compareVersions(held.version, saved.version) < 0);
-  const { doomed, pending } = computeLosses(run.state, monitorOf(run.state));
+  const losses = computeLosses(run.state, monitorOf(run.state));
+  const { doomed } = losses;
+  const pending = [...losses.pending, ...listStrandedWrites(run.state, monitorOf(run.state).truth, losses)];
   const isAtRisk = saved?.write !== undefined && pending.includes(saved.write);
   const isLost = saved?.write !== undefined && (saved.write.isLost || doomed.has(saved.write));
   const words = getProductNote(product)?.label ?? "";

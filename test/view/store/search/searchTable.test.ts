@@ -296,7 +296,11 @@ describe("rank differences", () => {
         latestItems: [{ id: "gone", index: 3, deleted: true }],
       }),
     );
-    expect(table.columns.map(summarizeSearchFaults)).toEqual(["correct", "2 missing, 1 stale, 1 deleted", "down"]);
+    expect(table.columns.map(summarizeSearchFaults)).toEqual([
+      "correct",
+      "2 missing, 1 stale version, 1 deleted",
+      "down",
+    ]);
     expect(table.rows.map(rowHasDifference)).toEqual([true, true, false, true]);
     expect(table.hasShifted).toBe(true);
   });

@@ -53,9 +53,9 @@ function makeUpdate({ epoch = 1, size, news = {}, truth, first, second }: Update
 const three = {
   size: 3,
   news: { 0: [1, 0], 1: [0, 1], 2: [-1, 0] },
-  truth: ["true", "lost", "deleteLost"],
+  truth: ["true", "lost", "deleted"],
   first: ["held", "held", "absent"],
-  second: ["missing", "outdated", "ghost"],
+  second: ["missing", "lost", "lost"],
 } as const;
 
 describe("MapModel", () => {
@@ -222,7 +222,7 @@ describe("a hovered item", () => {
     expect([0, 1, 2].map((position) => describeItemState(model, r1, position))).toEqual(["", "", ""]);
     expect([r1, r2].map((replicaId) => describeReplicaGaps(model, { replicaId, alive: true }))).toEqual([
       "up to date",
-      "2 missing",
+      "2 stale",
     ]);
     expect(describeReplicaGaps(model, { replicaId: r2, alive: false })).toBe("no map");
   });
