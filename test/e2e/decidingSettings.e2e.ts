@@ -35,7 +35,7 @@ test("Next step keeps following the product while a message is inspected", async
   await page.getByRole("button", { name: "Write price" }).click();
   await expect(headline(page)).toContainText("c1 sends €149");
   await page.getByRole("region", { name: "Stage" }).getByText("€149", { exact: true }).click({ force: true });
-  await expect(page.getByText("Next step follows your item.")).toBeVisible();
+  await expect(page.getByText("Next step follows your item.").filter({ visible: true })).toBeVisible();
   await page.getByRole("button", { name: "Next step", exact: true }).click();
   await expect(headline(page)).toContainText("logs €149");
 });
