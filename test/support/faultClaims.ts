@@ -196,7 +196,7 @@ const MACHINE_CLAIMS: readonly NarrationClaim[] = [
     (t, id, time) => !t.isLeading(id) && formatDuration(t.member(id).conditions.applyDelay ?? ZERO) === time,
   ),
   about(/^r\d would lag behind, but is the leader$/, (t, id) => t.isLeading(id) && lags(t, id)),
-  about(/^What if r\d stops lagging$/, lags),
+  about(/^What if r\d stops lagging$|^r\d answered, but lags behind and had not applied the write$/, lags),
   about(/^r\d has stopped lagging$/, (t, id) => !lags(t, id) && wasLast(t, "lag", id)),
   [/^It applies new writes without a delay$/, (t) => !lags(t, target(t))],
   [

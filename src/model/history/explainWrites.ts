@@ -323,6 +323,10 @@ export function unappliedReasons(history: ChronicleIndex, question: UnappliedQue
   if (undone !== undefined && (stored === undefined || history.isBefore(stored, undone))) {
     return { claim: { ...claim, state: "absent" }, because: [factStep(history, undone, "rolledBack")] };
   }
+  const lagEvent = history.lastFault(["lag"], replica, at);
+  const lag = findFact(lagEvent, "commandDone")?.command;
+  if (stored !== undefined && lagEvent !== undefined && lag?.kind === "lag" && lag.delay > 0)
+    return { claim: { ...claim, state: "delayed" }, because: [factStep(history, lagEvent, "commandDone")] };
   if (stored !== undefined) {
     return { claim: { ...claim, state: "uncommitted" }, because: explainUncommitted(history, question) };
   }

@@ -66,6 +66,13 @@ describe("the causes that an expert would name", () => {
     expect(text).toMatch(/^c2's read was stale because/);
   });
 
+  it("a stale read from a follower that applies writes late", () => {
+    const actions = [{ at: "2s", do: "lag", replica: "r2" }, write("9s"), read("9.5s", "r2")];
+    const { causes, text } = explain(LED, actions, NO_TRAFFIC);
+    expect(causes).toEqual({ actions: [0], settings: ["cluster.readPolicy"] });
+    expect(text).toContain("r2 lagged behind");
+  });
+
   it("a stale read behind a link that became slow long before", () => {
     const lag = { at: "2s", do: "link", from: "r1", to: "r2", latency: { constant: "120ms" } };
     const actions = [lag, write("300s"), read("300.1s", "r2")];

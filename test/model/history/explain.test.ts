@@ -341,6 +341,23 @@ describe("why", () => {
       );
     });
 
+    it("because the replica lags behind", () => {
+      const written = chronicleOf({
+        until: seconds(4),
+        commands: [{ at: seconds(2), command: { kind: "lag", replicaId: r2, delay: seconds(1) } }],
+      });
+      const { replicaState } = assertDefined(
+        written.events.findLast((event) => event.actor === r2 && event.replicaState !== undefined),
+        "r2's last event",
+      );
+      const { lastLogVersion: version } = assertDefined(replicaState, "its state");
+      const question = { kind: "unapplied", at: seconds(4), replicaId: r2, version, id: "p-1" } as const;
+      expect(sentences(explained(written, question))).toEqual([
+        "r2 has the write of p-1 in its log, but has not applied it",
+        expect.stringMatching(/^You made r2 lag 1\ss behind$/),
+      ]);
+    });
+
     it("because the replica is down, refuses writes, or is paused", () => {
       const told = (kind: "crash" | "refuseWrites" | "pause") => {
         const written = chronicleOf({

@@ -189,7 +189,7 @@ export type Claim =
       readonly version: Version;
       readonly id: string;
       /** The replica did not know that the entry is committed, lacked it, was not running, or had not refreshed. */
-      readonly state: "uncommitted" | "absent" | "down" | "unsearchable";
+      readonly state: "uncommitted" | "delayed" | "absent" | "down" | "unsearchable";
     }
   | { readonly kind: "underWay"; readonly message: ChronicleMessage }
   | {

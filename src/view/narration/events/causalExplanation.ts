@@ -97,6 +97,8 @@ function unappliedClause({ actor, version, id, state }: Extract<Claim, { kind: "
       return `${displayName(actor)} does not have ${write} in its log`;
     case "unsearchable":
       return `${displayName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
+    case "delayed":
+      return `${displayName(actor)} has ${write} in its log but has not applied it`;
     case "uncommitted":
       return `${displayName(actor)} has ${write} in its log but does not know that it is committed`;
   }

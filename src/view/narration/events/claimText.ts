@@ -91,6 +91,8 @@ function describeUnapplied(
       return `${displayName(actor)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
     case "unsearchable":
       return `${displayName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
+    case "delayed":
+      return `${displayName(actor)} has ${write} in its log, but has not applied it`;
     case "uncommitted":
       return `${displayName(actor)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
   }

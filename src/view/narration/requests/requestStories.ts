@@ -88,7 +88,16 @@ export function narrateMissedOwnWrite({ state, config, history, run }: StoryCont
   const headline = deleted
     ? `${clientName} still ${findsOrFound} what it deleted.`
     : `${clientName} ${cannotOrCouldNot} find its own write.`;
-  const explanation = MISSED_WRITE_EXPLAINERS[kindOfCluster(config)](client.missedWrite, config);
+  const { answeredBy, wasReplicaBehind, wasOutstamped, isUnsearchable } = client.missedWrite;
+  const lags = state.replicas.some(
+    ({ replicaId, role, conditions }) =>
+      replicaId === answeredBy && role !== "leader" && conditions.applyDelay !== undefined,
+  );
+  const isDueToLag = lags && lossEvent === undefined && wasReplicaBehind && !wasOutstamped && !isUnsearchable;
+  const explanation = {
+    ...MISSED_WRITE_EXPLAINERS[kindOfCluster(config)](client.missedWrite, config),
+    ...(isDueToLag && { reason: `${nameOf(answeredBy)} answered, but lags behind and had not applied the write.` }),
+  };
   // If the write is lost, do not suggest that a later search may find it.
   return lossEvent === undefined
     ? { subjectId: client.homeReplica, headline, ...explanation }

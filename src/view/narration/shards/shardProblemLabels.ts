@@ -64,6 +64,10 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
   return `${maxAcks} of ${voterCount}${maxAcks === liveReplicas.length ? " up" : ""}`;
 }
 
+function labelLag({ alive, role, conditions }: ReplicaSummary): string | undefined {
+  return alive && role !== "leader" && conditions.applyDelay !== undefined ? "lags" : undefined;
+}
+
 function labelReplicaProblem(health: ClusterHealth, replica: ReplicaSummary): string | undefined {
   if (!replica.alive) return undefined;
   if (replica.conditions.paused) return "paused";
@@ -104,7 +108,7 @@ export function diagnoseShards(
     return {
       blockedReason: labelShardProblem(health),
       canCompleteWrites: isShardWritable(health),
-      replicaLabels: voters.map((replica) => replica && labelReplicaProblem(health, replica)),
+      replicaLabels: voters.map((replica) => replica && (labelReplicaProblem(health, replica) ?? labelLag(replica))),
     };
   });
 }

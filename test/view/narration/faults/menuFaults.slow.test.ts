@@ -1,10 +1,12 @@
 // Every entry of the replica and link menus that changes the cluster also changes the headline, to a true one.
+
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { type Address, clientId, replicaId } from "../../../../src/base/ids.ts";
 import { nextChance } from "../../../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import type { ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
+import type { Story } from "../../../../src/view/narration/storyTypes.ts";
 import { buildLinkMenu } from "../../../../src/view/ui/views/cluster/stage/linkMenu.ts";
 import type { MenuEntry } from "../../../../src/view/ui/views/cluster/stage/menuEntry.ts";
 import { FAULT_CLAIMS, randomMildFault } from "../../../support/faultClaims.ts";
@@ -102,4 +104,25 @@ it("the stories about mild faults and backlogs are true in random runs", () => {
   });
   const situations = [/is falling behind/, /has caught up/, /longer to sync/, /empty disk/, /of packets/];
   expect(checkNarrationScenarios(scenarios, situations)).toEqual({ wrong: [], missed: [] });
+});
+
+it.each(MODES)("in %s mode, the story of a lag answers its questions", async (mode) => {
+  const page = new MenuRun(buildMenuConfig({ mode }, { readsPerSecond: 0, searchesPerSecond: 0 }));
+  const follow = (): Story => {
+    const { action } = assertDefined(page.storyAfter(seconds(3)).button, "a button");
+    for (const command of action.kind === "sendCommands" ? action.commands : []) page.run.command(command);
+    return page.storyAfter(seconds(3));
+  };
+  await page.choose(r3, "Lag behind");
+  expect(page.storyAfter(seconds(20)).headline).toMatch(/^r3 applies writes 1\ss late/);
+  if (mode === "leaderless") expect(follow().reason).toContain("A read that asks only r3 can be stale.");
+  expect(follow().headline).toBe("r3 has stopped lagging.");
+});
+
+it.each(["quorum", "leaderless"] as const)("in %s mode, a lag is why a client misses its own write", async (mode) => {
+  const page = new MenuRun(buildMenuConfig({ mode }));
+  page.run.command({ kind: "setQuorum", writeQuorum: 3, readQuorum: 1 });
+  await page.choose(r3, "Lag behind");
+  const reasons = Array.from({ length: 60 }, () => page.storyAfter(millis(500)).reason);
+  expect(reasons).toContain("r3 answered, but lags behind and had not applied the write.");
 });

@@ -11,6 +11,8 @@ export const MENU_ENTRY_HELP: Readonly<Record<string, EntryHelp>> = {
   pause: ["Freeze the process", ["garbage collection", "GC"]],
   resume: ["End the pause", []],
   slowDown: ["Make it process messages much more slowly", ["straggler", "backlog"]],
+  lag: ["Make it apply writes a second late", ["stale read", "replication lag"]],
+  stopLag: ["End the lag", ["catch up"]],
   restoreSpeed: ["End the slowdown", ["catch up"]],
   slow: ["Change its processing speed", ["straggler", "slow down"]],
   power: ["Simulate a power failure", ["crash"]],
