@@ -17,7 +17,7 @@ const NEW_LEADER = anyOf(
 const WRITES_WORK =
   /Writes continue|All shards are available|After the repair, a write|can write\b|acknowledges writes/;
 const WRITES_FAIL =
-  /have stopped|cannot (accept|acknowledge|write)|No shard can|must wait|are waiting|are failing|too few|Neither has/;
+  /have stopped|are refused|was not enough|cannot (accept|acknowledge|write)|No shard can|must wait|are waiting|are unsuccessful|too few|Neither has/;
 const LOSS =
   /[Nn]othing (was|is) lost|lost no|lost \d|(was|were|been) lost|will be rolled back|will lose|is missing \d|at risk/;
 const STEP_DOWN = /stepped down|discarded/;
@@ -36,7 +36,7 @@ const NEW_SETTING = anyOf(
   /now needs|Every write waits|every write waits|is acknowledged once|There is no leader/,
 );
 const MEMBERSHIP =
-  /joined|can now vote|removed|replaced|tolerates|One replica holds|was (refused|cancelled)|cannot|is left|are failing/;
+  /no longer a member|joined|can now vote|removed|replaced|tolerates|One replica holds|was (refused|cancelled)|cannot|is left|are unsuccessful/;
 
 const ANSWERS: readonly (readonly [answer: Answer, ...questions: readonly string[]])[] = [
   [/WHO missed .* while it/, "What has # missed?"],
@@ -56,7 +56,7 @@ const ANSWERS: readonly (readonly [answer: Answer, ...questions: readonly string
     "What would break the tie?",
   ],
   [
-    anyOf(STEP_DOWN, LOSS),
+    anyOf(STEP_DOWN, LOSS, /still (acts as leader|acknowledges writes)/),
     "What does # do then?",
     "What does # do when it resumes?",
     "What happens when # resumes?",
@@ -64,7 +64,13 @@ const ANSWERS: readonly (readonly [answer: Answer, ...questions: readonly string
     "What becomes of those writes?",
     "Can # bring # back?",
   ],
-  [LOSS, "What is lost if one dies?", "What is lost if the leader dies?", "Is anything lost?", "What if # had waited?"],
+  [
+    anyOf(LOSS, /Writes have stopped|Writes are refused/),
+    "What is lost if one dies?",
+    "What is lost if the leader dies?",
+    "Is anything lost?",
+    "What if # had waited?",
+  ],
   [
     REPAIR,
     "How can writes resume?",

@@ -78,7 +78,7 @@ export function followSuggestion(page: NarratedRun, asked: Story): readonly Stor
           findSkipTarget(assertDefined(page.store.getState().config, "a run"), button.action.countdown),
         )
       : ZERO;
-  const action = asked.button?.action;
+  const action = (asked.button ?? asked.alternativeButton)?.action;
   if (action?.kind === "sendCommands")
     for (const command of action.commands) if (command.kind !== "nextMessage") page.give(command);
   const stories: Story[] = [];

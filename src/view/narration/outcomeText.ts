@@ -8,11 +8,10 @@ import type { Command } from "../../model/protocol/commands.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { FAULTS } from "../../model/protocol/faults/faultTable.ts";
 import { formatLatency, formatNames } from "../store/format.ts";
-import { findRecentConflict } from "./leaderless/conflictText.ts";
 import { narrateMembershipOutcome } from "./membership/membershipOutcomeStories.ts";
 import type { StoryContext } from "./storyContext.ts";
 import type { ExecutedCommand } from "./storyHistory.ts";
-import { formatWriteCount, hasOrHave } from "./storyPhrases.ts";
+import { formatWriteCount, hasOrHave, MAX_REASON_CHARS } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 import { compareWriteLatency } from "./writes/writeLatency.ts";
 
@@ -30,6 +29,8 @@ function describeMissedWrites({ history, state, health }: StoryContext, { comman
   const absence = ABSENCES[command.kind];
   if (absence === undefined || !("replicaId" in command)) return undefined;
   const { replicaId } = command;
+  if (state.replicas.some((replica) => replica.replicaId === replicaId && replica.membership === "removed"))
+    return `${nameOf(replicaId)} is no longer a member, so it gets no writes.`;
   const restarts = history.executedCommands.filter(
     (other) => other.command.kind === "restart" && other.event.at === event.at,
   );
@@ -61,6 +62,8 @@ function describeStepDown({ losses }: StoryContext, events: readonly ClusterEven
     if (fact.kind === "steppedDown" && fact.was === "leader" && fact.newTerm > fact.term) formerLeaders.add(replicaId);
     if (fact.kind === "rolledBack" || (fact.kind === "snapshotInstalled" && fact.undone > 0)) rolledBack.add(replicaId);
   }
+  // Once leadership keeps changing, the newest leader says more than a list of former ones.
+  if (formerLeaders.size > 2) return undefined;
   const [formerNames, rolledBackNames] = [formerLeaders, rolledBack].map((ids) =>
     formatNames([...ids].sort((a, b) => a - b)),
   );
@@ -101,10 +104,11 @@ function isRepair(command: Command): boolean {
 
 function describeWritesAfterRepair(context: StoryContext, command: Command, story: Story) {
   if (!isRepair(command)) return undefined;
-  if (story.explainedFailures === "writeOutage")
+  if (story.explainedFailures === "writeOutage" || story.explainedFailures === "allFailures")
     return story.button?.action.kind === "sendCommands" ? "The last repair was not enough." : undefined;
+  const isAboutConflict = [story.button, story.secondaryButton].some((step) => step?.action.kind === "compareRules");
   // A loss or a conflict that the repair has revealed is its outcome.
-  if (story.causesButton !== undefined || findRecentConflict(context.state) !== undefined) return undefined;
+  if (story.causesButton !== undefined || isAboutConflict) return undefined;
   const { now, before } = compareWriteLatency(context, context.state.clients);
   if (now === undefined) return undefined;
   return before !== undefined && before > NOTICEABLE_SPEEDUP * now
@@ -133,6 +137,9 @@ export function withOutcome(story: Story, context: StoryContext): Story {
     ...(isRepair(last.command) ? [stepDown, newLeader] : [newLeader, stepDown]),
     last.command.kind === "crash" ? describeCrash(context, events, story) : undefined,
   ].filter((sentence) => sentence !== undefined);
-  const outcome = sentences.slice(0, 2).join(" ") || describeWritesAfterRepair(context, last.command, story);
+  const firstTwo = sentences.slice(0, 2).join(" ");
+  const outcome =
+    (firstTwo.length <= MAX_REASON_CHARS ? firstTwo : sentences[0]) ||
+    describeWritesAfterRepair(context, last.command, story);
   return outcome === undefined ? story : { ...story, outcome };
 }

@@ -1,9 +1,12 @@
 // A story that asks a question is followed by one that answers it, if the user takes the suggested action or waits.
 import { readdirSync, readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
+import { millis } from "../../../src/base/units.ts";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";
+import { DEFAULT_METADATA } from "../../../src/model/protocol/leaderless/metadata.ts";
 import { DEFAULT_SHARDS } from "../../../src/model/protocol/shards/shards.ts";
 import { controllerStories } from "../../../src/view/narration/lazyStories.ts";
+import { MAX_REASON_CHARS } from "../../../src/view/narration/storyPhrases.ts";
 import { caseCount } from "../../support/cases.ts";
 import { findAnswer, readStory, SHOWN_BY_A_VIEW } from "../../support/questionAnswers.ts";
 import { canFollow, type Exchange, type PlayedCluster, playQuestions } from "../../support/questionPlayer.ts";
@@ -18,6 +21,14 @@ const CLUSTERS: Readonly<Record<string, PlayedCluster>> = {
   "synchronous replication": { cluster: { replicaCount: 3, mode: "synchronous" } },
   "a controller": { cluster: { replicaCount: 3, ...controlled } },
   "no leader": { cluster: { replicaCount: 3, mode: "leaderless" } },
+  "a controller on the replicas' machines": {
+    cluster: {
+      replicaCount: 3,
+      ...controlled,
+      controller: { ...DEFAULT_CONTROLLER, members: "shared", lease: millis(300) },
+    },
+  },
+  "no leader, but metadata": { cluster: { replicaCount: 3, mode: "leaderless", metadata: DEFAULT_METADATA } },
   shards: { cluster: { replicaCount: 3 }, shards },
   "shards and a controller": { cluster: { replicaCount: 2, ...controlled }, shards },
   "shards and no leader": { cluster: { replicaCount: 3, mode: "leaderless" }, shards },
@@ -40,10 +51,12 @@ function isAnswered({ asked, question, followers }: Exchange): boolean {
 beforeAll(() => controllerStories.load());
 
 describe.each(Object.entries(CLUSTERS))("with %s", (_, cluster) => {
-  const seeds = Array.from({ length: caseCount(20, 2) }, (_, index) => index + 1);
+  const seeds = Array.from({ length: caseCount(40, 2) }, (_, index) => index + 1);
   it.each(seeds)("every question of seed %i is answered", (seed) => {
     const exchanges = playQuestions(cluster, seed, ROUNDS);
     expect(exchanges).not.toEqual([]);
+    const outcomes = exchanges.flatMap(({ followers }) => followers.flatMap(({ outcome }) => outcome ?? []));
+    expect(outcomes.filter(({ length }) => length > MAX_REASON_CHARS)).toEqual([]);
     const unanswered = exchanges
       .filter((exchange) => !isAnswered(exchange))
       .map(({ asked, question, followers }) =>

@@ -4,7 +4,7 @@ import type { MembershipRequest } from "../../../model/protocol/membership/membe
 import { isConnected } from "../../store/clusterSelectors.ts";
 import { formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
-import { isResponsive } from "../clusterHealth.ts";
+import { findStoringReplicas, isResponsive } from "../clusterHealth.ts";
 import { narrateRollingRestart, offerCancel, suggestRestoring } from "../membership/membershipChangeStories.ts";
 import { narrateMembershipOutcome } from "../membership/membershipOutcomeStories.ts";
 import { createKillButton } from "../storyButtons.ts";
@@ -37,12 +37,18 @@ function narrateChange(
   if (newcomer === undefined) {
     if (leaving.length === 0) return { headline: CHANGE_TEXT, reason: recorded, ...next };
     const isLeaverInSync = leaving.some((id) => controller.assignment.inSync.includes(id));
+    // Waiting does not help while the replicas that would have to fill the set are unavailable.
+    const absentIds = voters.filter(
+      (id) => !leaving.includes(id) && !findStoringReplicas(context.health, leader).includes(id),
+    );
+    const stayingCount = controller.assignment.inSync.filter((id) => !leaving.includes(id)).length;
+    const isBlocked = isLeaverInSync && absentIds.length > 0 && stayingCount < context.options.minInSync;
     return {
       headline: pickFittingHeadline(`${formatNames(leaving)} ${isOrAre(leaving)} being removed.`, CHANGE_TEXT),
       reason: isLeaverInSync
         ? "A replica must leave the in-sync set first, and enough others must be in that set."
         : recorded,
-      ...next,
+      ...(isBlocked ? suggestRestoring(context, absentIds) : next),
     };
   }
   const newcomerId = newcomer.replicaId;

@@ -7,7 +7,7 @@ import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { MembershipRequest } from "../../../model/protocol/membership/membership.ts";
 import { countRequiredReplicas } from "../../../model/protocol/replication/quorumSizes.ts";
 import { formatNames } from "../../store/format.ts";
-import { canVote, isResponsive } from "../clusterHealth.ts";
+import { canVote } from "../clusterHealth.ts";
 import { createCommandButton, createKillButton, createMembershipButton, createRestartButton } from "../storyButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
 import { findRecentLoss } from "../storyHistory.ts";
@@ -31,7 +31,7 @@ function narrateDisruptiveReplica({ state, config, history }: StoryContext): Sto
     const isCampaigning = replica.role === "candidate" || replica.role === "preCandidate";
     return (
       replica.membership === "removed" &&
-      isResponsive(replica) &&
+      canVote(replica) &&
       (isCampaigning || (last?.kind === "restart" && last.replicaId === replica.replicaId))
     );
   });
