@@ -40,7 +40,7 @@ const MEMBERSHIP =
 
 const ANSWERS: readonly (readonly [answer: Answer, ...questions: readonly string[]])[] = [
   [/WHO missed .* while it/, "What has # missed?"],
-  [/WHO has stopped lagging/, "What if # stops lagging?"],
+  [/WHO no longer applies writes late/, "What if # stops lagging?"],
   [/A read that asks only r\d can be stale|lags behind/, "What if a read asks only one?"],
   [/restarted with what/, "What will it remember?", "What will they remember?"],
   [

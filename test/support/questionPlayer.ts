@@ -45,6 +45,7 @@ function drawFault(pick: Pick, ids: readonly ReplicaId[], leaderId: ReplicaId | 
       { kind: "cut", from: replicaId, to: anyId() },
       { kind: "setLink", from: replicaId, to: anyId(), quality: lossyQuality },
       { kind: "slow", replicaId, factor: 20 },
+      { kind: "lag", replicaId, delay: seconds(1) },
       { kind: "distance", replicaId, extra: millis(60) },
     ),
     pick<Command>(

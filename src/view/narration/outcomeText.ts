@@ -29,12 +29,12 @@ function describeMissedWrites({ history, state, health }: StoryContext, { comman
   const absence = ABSENCES[command.kind];
   if (absence === undefined || !("replicaId" in command)) return undefined;
   const { replicaId } = command;
-  if (state.replicas.some((replica) => replica.replicaId === replicaId && replica.membership === "removed"))
-    return `${nameOf(replicaId)} is no longer a member, so it gets no writes.`;
   const restarts = history.executedCommands.filter(
     (other) => other.command.kind === "restart" && other.event.at === event.at,
   );
   if (restarts.length >= health.voterCount) return "Each replica restarted with what its disk held.";
+  if (state.replicas.some((replica) => replica.replicaId === replicaId && replica.membership === "removed"))
+    return `${nameOf(replicaId)} is no longer a member, so it gets no writes.`;
   const [faultKind, absenceText] = absence;
   const fault = history.executedCommands.findLast(
     ({ command: earlier }) => earlier.kind === faultKind && "replicaId" in earlier && earlier.replicaId === replicaId,
@@ -104,6 +104,7 @@ function isRepair(command: Command): boolean {
 
 function describeWritesAfterRepair(context: StoryContext, command: Command, story: Story) {
   if (!isRepair(command)) return undefined;
+  if (command.kind === "lag") return `${nameOf(command.replicaId)} no longer applies writes late.`;
   if (story.explainedFailures === "writeOutage" || story.explainedFailures === "allFailures")
     return story.button?.action.kind === "sendCommands" ? "The last repair was not enough." : undefined;
   const isAboutConflict = [story.button, story.secondaryButton].some((step) => step?.action.kind === "compareRules");
