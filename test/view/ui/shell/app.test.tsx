@@ -253,7 +253,7 @@ describe("the partition panel", () => {
     const panel = within(await findPartitionPanel());
     await user.click(panel.getByRole("button", { name: "Leader alone" }));
     expect(panel.queryByText(/^The side with/)).toBeNull();
-    await user.click(panel.getByRole("checkbox", { name: "Show what will happen" }));
+    await user.click(panel.getByRole("button", { name: "Show what will happen" }));
     expect(
       panel.getByText("The side with r1 (1 of 3 replicas) can neither elect a leader nor acknowledge writes."),
     ).toBeVisible();

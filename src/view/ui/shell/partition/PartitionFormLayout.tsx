@@ -37,14 +37,11 @@ export function PartitionFormLayout({ groups, forecast, confirmButton, onClose, 
       <div className="partition-choices">
         {children}
         {forecast.length === 0 ? null : (
-          <label className="row tap-target">
-            <input
-              type="checkbox"
-              checked={showsForecast}
-              onChange={({ target }) => setShowsForecast(target.checked)}
-            />
-            Show what will happen
-          </label>
+          <div>
+            <Button className="inverts" aria-pressed={showsForecast} onClick={() => setShowsForecast(!showsForecast)}>
+              Show what will happen
+            </Button>
+          </div>
         )}
         <div className="stack gap-1" role="status">
           {isOneGroup ? (

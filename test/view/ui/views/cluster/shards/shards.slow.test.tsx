@@ -239,7 +239,7 @@ describe("a sharded cluster", () => {
     await user.keyboard("p");
     const panel = within(await findPartitionPanel());
     expect(panel.getByRole("checkbox", { name: "m1" })).toBeChecked();
-    await user.click(panel.getByRole("checkbox", { name: "Show what will happen" }));
+    await user.click(panel.getByRole("button", { name: "Show what will happen" }));
     expect(panel.getByText("m1 is down.")).toBeVisible();
     await user.click(panel.getByRole("checkbox", { name: "m2" }));
     expect(panel.getByText("On m2: no write quorum for any shard. m1 is down.")).toBeVisible();
@@ -259,7 +259,7 @@ describe("a sharded cluster", () => {
       ),
     ).toEqual(["2"]);
     expect(panel.queryByText(/write quorum/)).toBeNull();
-    await user.click(panel.getByRole("checkbox", { name: "Show what will happen" }));
+    await user.click(panel.getByRole("button", { name: "Show what will happen" }));
     expect(panel.getByText("On m1 and m2: a write quorum for A and F.")).toBeVisible();
     expect(panel.queryByText(/^Neither side|^The overview will/)).toBeNull();
     expect(panel.getByText("New machines will join the same side as m3, m4, m5 and m6.")).toBeVisible();
