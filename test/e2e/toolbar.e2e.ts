@@ -95,8 +95,8 @@ for (const { width, height, tag } of [
       await toolbarButton(page, mode).click();
       await expect(toolbarButton(page, mode)).toHaveAttribute("aria-pressed", "true");
       await seekAndWait(page, 10 + index);
-      // The verdict is split only while another mode has lost or failed writes.
-      await expectUnmovedBy(mode === "Async" ? /^\d+ (writes )?lost/ : new RegExp(`^Async: .* ${mode}.*: `));
+      // Only the leaderless replay meets the same partition as the asynchronous mode, which splits the verdict.
+      await expectUnmovedBy(mode === "Leaderless" ? /^Async: .* Leaderless.*: / : /^\d+ (writes )?lost/);
     }
   });
 }

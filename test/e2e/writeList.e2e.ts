@@ -65,7 +65,7 @@ test("an unsuccessful write has an outcome and a cause, and the run waits while 
 }, async ({ page }) => {
   await openRun(page);
   const failed = await openList(page, /^\d+ unsuccessful writes/);
-  await expect(failed.last()).toContainText(/Outcome unknown\. [A-Z].*\./);
+  await expect(failed.last()).toContainText(/Unknown\. [A-Z].*\./);
   await expectAccessible(page, "the list of unsuccessful writes");
   await page.keyboard.press("Escape");
   await play(page);
