@@ -88,6 +88,10 @@ export function randomControllerScenario(seed: number, isSharded = seed % 4 === 
       { ...action, shard: "A" },
     ];
     if (name === "setRule") forms.push({ ...action, rule: "learnersFirst" });
+    // With shards, these faults hit one replica instead of a machine.
+    const replicaFault = { at: action.at, do: action.do, shard: "A", replica: "r2" };
+    if (name === "lag" || name === "refuseWrites") forms.push({ ...replicaFault, for: "900ms" });
+    if (name === "acceptWrites") forms.push(replicaFault);
     const valid = forms.find((form) => isValid({ ...file, actions: [...actions, form] }));
     if (valid !== undefined) actions.push(valid);
   }
