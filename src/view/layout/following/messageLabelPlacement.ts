@@ -53,14 +53,14 @@ export interface LabelTrack {
 
 export const ARROW_LENGTH = 14;
 const SLOT_SPACING_PX = 8;
-const OFFSETS = [0, ...[8, 16, 24, 32, 42, 54, 68, 84, 102].flatMap((offset) => [offset, -offset])];
+const OFFSETS = [0, ...[8, 16, 24, 32, 42, 54, 68, 84, 102, 124].flatMap((offset) => [offset, -offset])];
 /** A label slides this many times further along its link rather than leave the link. */
 const OFFSET_COST = 6;
 /** A label that is further from its link needs a tether. */
 const MAX_GAP_PX = 24;
 /** A label slides this far rather than need a tether. */
 const TETHER_COST_PX = 2000;
-/** If its link is too short, a label may stand this far beyond either end. */
+/** If its link is short or crowded, a label may stand this far beyond either end. */
 const MAX_OVERHANG_PX = 64;
 /** An arrow aims this far beyond the end of its link, at a point inside the receiver. */
 const AIM_DEPTH_PX = 14;
@@ -111,10 +111,7 @@ export function findLabelTrack(
     return slots.filter((slot) => isBoxFree(slot, obstacles));
   };
   const overhangFraction = MAX_OVERHANG_PX / length;
-  const slotsWithinLink = listSlots(0, end);
-  const isLinkTooShort = slotsWithinLink.every(({ tether }) => tether) || end * length < size.width + ARROW_LENGTH;
-  const overhangingSlots = isLinkTooShort ? listSlots(-overhangFraction, end + overhangFraction) : [];
-  const slots = [...slotsWithinLink, ...overhangingSlots];
+  const slots = [...listSlots(0, end), ...listSlots(-overhangFraction, 0), ...listSlots(end, end + overhangFraction)];
   return { createSlot, obstacles, slots: slots.sort((a, b) => (a.tether ? 1 : 0) - (b.tether ? 1 : 0)) };
 }
 
