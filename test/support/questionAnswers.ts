@@ -40,11 +40,12 @@ const MEMBERSHIP =
 
 const ANSWERS: readonly (readonly [answer: Answer, ...questions: readonly string[]])[] = [
   [/WHO missed .* while it/, "What has # missed?"],
-  [/WHO no longer applies writes late/, "What if # stops lagging?"],
+  [/WHO has stopped lagging/, "What if # stops lagging?"],
   [/A read that asks only r\d can be stale|lags behind/, "What if a read asks only one?"],
+  [/only once it has that client's writes/, "What if searches waited for it?"],
   [/restarted with what/, "What will it remember?", "What will they remember?"],
   [
-    anyOf(NEW_LEADER, /have stopped: .*(majority|cannot vote|are down)/),
+    anyOf(NEW_LEADER, /no replica that it may appoint|have stopped: .*(majority|cannot vote|are down)/),
     "Who becomes their leader?",
     "Who takes over?",
     "Who will win?",
@@ -133,7 +134,6 @@ const ANSWERS: readonly (readonly [answer: Answer, ...questions: readonly string
     "What if writes had waited for # more #?",
     "What if every replica accepted writes?",
     "What if a search asked #?",
-    "What if searches waited for it?",
     "What if replicas checked with each other first?",
     "What if the replicas compared their data?",
     "What if they all used the new model?",

@@ -104,7 +104,8 @@ function isRepair(command: Command): boolean {
 
 function describeWritesAfterRepair(context: StoryContext, command: Command, story: Story) {
   if (!isRepair(command)) return undefined;
-  if (command.kind === "lag") return `${nameOf(command.replicaId)} no longer applies writes late.`;
+  if (command.kind === "lag")
+    return story.headline.includes("stopped lagging") ? undefined : `${nameOf(command.replicaId)} has stopped lagging.`;
   if (story.explainedFailures === "writeOutage" || story.explainedFailures === "allFailures")
     return story.button?.action.kind === "sendCommands" ? "The last repair was not enough." : undefined;
   const isAboutConflict = [story.button, story.secondaryButton].some((step) => step?.action.kind === "compareRules");
@@ -137,6 +138,9 @@ export function withOutcome(story: Story, context: StoryContext): Story {
     describeNewMembers(context, events),
     ...(isRepair(last.command) ? [stepDown, newLeader] : [newLeader, stepDown]),
     last.command.kind === "crash" ? describeCrash(context, events, story) : undefined,
+    last.command.kind === "setPolicy" && last.command.readPolicy === "session"
+      ? "A replica now answers a client only once it has that client's writes."
+      : undefined,
   ].filter((sentence) => sentence !== undefined);
   const firstTwo = sentences.slice(0, 2).join(" ");
   const outcome =
