@@ -134,7 +134,7 @@ it("simulates each submission once, keeps a phone's first one, and hides results
   expect(groupExerciseResults(turn())[0]?.values).toEqual(simulateExercise({ turn: offered(), press }).readings.at(-1));
   expect(buildLectureView(store.getState())?.premise).toMatch(/^“Orders lost” includes .* before you acted\.$/);
   expect(buildLectureView(store.getState())?.title).toBe(
-    "Every action means fewer orders lost, but more orders refused.",
+    "Every action means fewer orders lost, but more orders unsuccessful.",
   );
   expect([offered().isOpen, handleExerciseInput(store, "nextScene")]).toEqual([false, false]);
   expect([handleExerciseInput(store, "sceneBefore"), offered().isOpen]).toEqual([true, true]);
@@ -186,13 +186,13 @@ it("compares the actions at equal times, whenever the students took them", () =>
     return summarizeExercise(turn());
   };
   const { title, actions } = summarize([20, 15, 40]);
-  expect(title).toBe("Every action means fewer orders lost, but more orders refused.");
+  expect(title).toBe("Every action means fewer orders lost, but more orders unsuccessful.");
   expect([actions[0], actions[3]]).toEqual([
-    "Kill r1: 10 orders lost, 20 orders refused",
-    "No action: 30 orders lost, 5 orders refused",
+    "Kill r1: 10 orders lost, 20 orders unsuccessful",
+    "No action: 30 orders lost, 5 orders unsuccessful",
   ]);
   expect(groupExerciseResults(turn()).map(({ runCount }) => runCount)).toEqual([2, 1]);
-  expect(summarize([20, 2, 40]).title).toBe("“Kill r1” means fewer orders lost, but more orders refused.");
+  expect(summarize([20, 2, 40]).title).toBe("“Kill r1” means fewer orders lost, but more orders unsuccessful.");
   expect(summarize([2, 2, 5]).title).toBe("Orders lost: 2 to 26. Orders refused: 2 to 9.");
 });
 
@@ -244,7 +244,7 @@ it("lets a phone act once, at the step on screen, and resends until the server c
   const back = computed(told(createExerciseState(pressed.ownAction), null));
   expect(getUnsentAction(back)?.press).toEqual(press);
   expect(buildExerciseScreen(back, turn, false).subtitle).toMatch(
-    /^At the end, orders lost:\s\d+, orders refused:\s\d+\.$/,
+    /^At the end, orders lost:\s\d+, orders unsuccessful:\s\d+\.$/,
   );
   const late = told(back, null, false);
   expect(getUnsentAction(late)).toBeUndefined();
