@@ -99,9 +99,6 @@ test.describe("on a phone", () => {
     await playUntil(page, page.getByRole("heading", { name: /Which price/ }));
     await page.getByRole("button", { name: "What if…" }).tap();
     await page.getByText("never took effect").tap();
-    await expect(page.getByRole("slider", { name: /unconfirmed/ })).toHaveAttribute(
-      "aria-valuetext",
-      "Never takes effect",
-    );
+    await expect(page.getByRole("slider", { name: /unknown/ })).toHaveAttribute("aria-valuetext", "Never takes effect");
   });
 });

@@ -87,7 +87,7 @@ test("menus and dialogs pass the accessibility audit", { tag: "@long" }, async (
   await expectAccessible(page, "menu of verbs");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Menu" }).click();
-  await expect(page.getByRole("menuitem", { name: "Help" })).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: "Glossary and help" })).toBeVisible();
   await expectAccessible(page, "menu");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("menu")).toHaveCount(0);

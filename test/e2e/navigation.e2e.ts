@@ -22,7 +22,7 @@ async function arrowDownTo(page: Page, item: Locator): Promise<void> {
 test("the main menu opens a submenu and a dialog, and gets the focus back", async ({ still: page }) => {
   const menuButton = page.getByRole("button", { name: "Menu", exact: true });
   await menuButton.press("Enter");
-  await arrowDownTo(page, menuItem(page, "Help"));
+  await arrowDownTo(page, menuItem(page, "Glossary and help"));
   await page.keyboard.press("ArrowRight");
   await expect(menuItem(page, "Keyboard shortcuts")).toBeFocused();
   await expectAccessible(page, "the main menu with a submenu", { within: "[role=menu]" });

@@ -1,7 +1,6 @@
 /** Sums up a run in the few words of the toolbar's verdict. */
 
 import { plural } from "../../../base/formatText.ts";
-import { OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import { selectShownWrongAnswer } from "../../store/drillResult.ts";
 import { formatCount, formatList } from "../../store/format.ts";
 import { selectFailures } from "../../store/requests/failedRequests.ts";
@@ -28,23 +27,24 @@ function createVerdict(state: RunVerdict["state"], label: string, shortText: str
 /** The toolbar has room for this many counts. Its dialog has them all. */
 const MAX_COUNTS = 2;
 
-function judgeRequests(
-  outcomes: readonly OutcomeCount[],
-  { stale, partial }: WrongResultCounts,
-): RunVerdict | undefined {
-  const [flawedCount, flaw] = stale > 0 ? [stale, OUTCOME_WORDS.stale] : [partial, "partial"];
-  const results = flawedCount > 0 ? [plural(flawedCount, `${flaw} result`)] : [];
-  const [first] = outcomes;
-  if (first === undefined && flawedCount === 0) return undefined;
-  const counts = [...formatOutcomes(outcomes).slice(0, MAX_COUNTS - results.length), ...results];
-  const label = [...counts, ...(first !== undefined && flawedCount > 0 ? [] : ["nothing lost"])].join(", ");
-  const shortText =
-    first === undefined ? `${formatCount(flawedCount)} ${flaw}` : `${formatCount(first.count)} ${first.word}`;
+function judgeRequests(outcomes: readonly OutcomeCount[], results: WrongResultCounts): RunVerdict | undefined {
+  const flaws = (["stale", "partial"] as const)
+    .map((word) => ({ word, count: results[word] }))
+    .filter(({ count }) => count > 0);
+  const [first] = [...outcomes, ...flaws];
+  if (first === undefined) return undefined;
+  const requestTexts = formatOutcomes(outcomes);
+  const flawTexts = flaws.map(({ word, count }) => plural(count, `${word} result`));
+  const description = [...requestTexts, ...flawTexts, "nothing lost"].join(", ");
+  const shownTexts =
+    outcomes.length > 0 && flaws.length > 0
+      ? [requestTexts[0], flawTexts[0]]
+      : [...[...requestTexts, ...flawTexts].slice(0, MAX_COUNTS), "nothing lost"];
   return {
     state: "failed",
-    label,
-    shortText,
-    description: [...formatOutcomes(outcomes), ...results, "nothing lost"].join(", "),
+    label: shownTexts.join(", "),
+    shortText: `${formatCount(first.count)} ${first.word}`,
+    description,
   };
 }
 

@@ -29,12 +29,12 @@ describe("the page", () => {
     expect(cancel).toHaveBeenCalledOnce();
   });
 
-  it("shows counters for acknowledged writes and empty searches", async () => {
+  it("shows counters for acknowledged writes and failed searches", async () => {
     const { user } = await renderApp({ frame: partitionOfFive });
     const counters = await openCounts(user);
     expect(counters.getByText("1,204")).toBeVisible();
     expect(counters.getByRole("button", { name: /failed searches$/ })).toHaveAccessibleDescription(
-      /found nothing or timed out/,
+      /Searches that timed out/,
     );
   });
 

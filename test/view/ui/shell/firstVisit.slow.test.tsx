@@ -1,9 +1,11 @@
 // Tests the simplified page of a first visit, and how it reveals more controls.
+
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { addTime, seconds } from "../../../../src/base/units.ts";
 import { OPENING_STORY } from "../../../../src/view/narration/openingStory.ts";
 import { FIRST_LESSON_INPUT, recordEarlyInput } from "../../../../src/view/ui/shared/startup/earlyInput.ts";
+import { aRequestStatus } from "../../../support/frameBuilders.ts";
 import { aConfig, healthyTrio, r1 } from "../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../support/mockViewport.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
@@ -52,10 +54,13 @@ describe("the first screen", () => {
     const { emit, user } = await renderApp({ frame: healthyTrio, shows: "plain" });
     const counters = await openCounts(user);
     expect(counters.getByText("acknowledged")).toBeVisible();
-    await emit({ counters: { ...healthyTrio.counters, acknowledgedWritesLost: 2, searchesEmpty: 1 } });
+    await emit({
+      counters: { ...healthyTrio.counters, acknowledgedWritesLost: 2 },
+      requests: { ...healthyTrio.requests, searches: aRequestStatus({ failed: 1 }) },
+    });
     expect(counters.getByRole("button", { name: /^2 lost/ })).toHaveTextContent("2 lost acknowledged writes");
     expect(counters.getByRole("button", { name: "1 failed search" })).toHaveAccessibleDescription(
-      /found nothing or timed out/,
+      /Searches that timed out/,
     );
   });
 

@@ -70,7 +70,7 @@ const MENU = {
     ...["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…"],
     ...["Add a scene…", "Edit my lesson…", "Example run: Rush hour", "Example run: A bad import"],
   ],
-  Help: ["Keyboard shortcuts", "About"],
+  "Glossary and help": ["Keyboard shortcuts", "About"],
 };
 const TOP_LEVEL = ["Commands…", "Share…", "View", "Timeline", "Theme", "Lessons…", "Present", "Undo", "Redo"];
 

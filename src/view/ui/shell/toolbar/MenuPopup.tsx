@@ -76,7 +76,7 @@ export default function MenuPopup(props: PopupProps) {
       </Submenu>
       <ActionItems ids={["timeline"]} />
       <Separator />
-      <ActionItems ids={["view-drill", "lessons", "glossary", "present"]} />
+      <ActionItems ids={["view-drill", "lessons", "present"]} />
       {isInLesson ? <ActionItems ids={["leaveLessons"]} /> : null}
       <Separator />
       <Submenu name="Faults">
@@ -107,8 +107,8 @@ export default function MenuPopup(props: PopupProps) {
       </Submenu>
       <Separator />
       <ActionItems ids={["undo", "redo"]} />
-      <Submenu name="Help">
-        <ActionItems ids={["keys"]} />
+      <Submenu name="Glossary and help">
+        <ActionItems ids={["glossary", "keys"]} />
         <SingleKeysItem />
         <ActionItems ids={["about"]} />
       </Submenu>

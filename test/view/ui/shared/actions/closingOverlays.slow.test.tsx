@@ -79,7 +79,7 @@ it("toggles single-key shortcuts from the help dialog and the menu", async () =>
   await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
   await user.keyboard("k");
   expect(session.commands).toEqual([]);
-  await chooseFromMainMenu(user, "Help");
+  await chooseFromMainMenu(user, "Glossary and help");
   const item = await screen.findByRole("menuitemcheckbox", { name: "Single-key shortcuts" });
   expect(item).not.toBeChecked();
   await user.keyboard("{ArrowDown}{Enter}");

@@ -208,7 +208,7 @@ describe("the product page", () => {
     const panel = screen.getByRole("region", { name: "Search panel" });
     expect(await within(panel).findByText(/recommends the correct items/)).toBeVisible();
     await user.selectOptions(within(panel).getByRole("combobox", { name: "Preview from" }), "r2 only");
-    expect(within(panel).getByRole("status")).toHaveTextContent(/^Wrong\.$/);
+    expect(within(panel).getByRole("status")).toHaveTextContent(/^Not correct\.$/);
     expect(within(panel).getByText(/r2 .*it still recommends Tin cup, which was deleted\./)).toBeVisible();
     const shelf = within(within(panel).getByRole("list", { name: "You might also like" }));
     expect(shelf.getAllByRole("listitem").map(({ textContent }) => textContent)).toEqual([
@@ -287,7 +287,7 @@ describe("the product page", () => {
     // Once r2 has applied that write, it answers, and its answer is wrong.
     const applied = (replica: ReplicaFrame) => ({ ...replica, status: { ...replica.status, appliedTo: lastWrite } });
     await emit({ replicas: healthyTrio.replicas.map(applied) });
-    expect(panel.getByRole("status")).toHaveTextContent(/^Wrong\.$/);
+    expect(panel.getByRole("status")).toHaveTextContent(/^Not correct\.$/);
   });
 });
 
@@ -304,7 +304,7 @@ describe("the map", () => {
   it("counts each replica's differences and shows partitions", async () => {
     const { emit } = await mapped();
     expect(screen.getByRole("img", { name: "Map of r2: 1 held, 1 stale, 1 missing, 1 deleted" })).toBeInTheDocument();
-    expect(screen.getByRole("button", { name: "r2’s map: 3 wrong" })).toBeVisible();
+    expect(screen.getByRole("button", { name: "r2’s map: 3 stale" })).toBeVisible();
     expect(screen.getByRole("button", { name: "r1’s map: up to date" })).toBeVisible();
     expect(screen.queryByRole("img", { name: "Partition" })).toBeNull();
     await emit({ groups: [[r1], [r2, r3]], disconnectedLinks: cutsBetween([[r1], [r2, r3]]) });

@@ -173,7 +173,7 @@ it("updates a receipt as the write replicates, and offers a retry if the outcome
   await emit({ receipts: [receipt], followedItem: { ...followedItem, operations: [anItemWrite()] } });
   await user.click(screen.getByText("waiting, on 2 of 3"));
   expect(
-    screen.getByText("pending, redirected once · entry 42 of term 3 · on 2 of 3 replicas, r3 pending"),
+    screen.getByText("waiting, redirected once · entry 42 of term 3 · on 2 of 3 replicas, r3 pending"),
   ).toBeVisible();
   await emit({ receipts: [{ ...receipt, outcome: "acknowledged", latency: millis(21) }] });
   expect(screen.getByText(/^acknowledged after 21 ms, redirected once/)).toBeVisible();

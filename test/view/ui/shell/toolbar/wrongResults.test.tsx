@@ -13,7 +13,7 @@ import {
 import { tinyDataset } from "../../../../support/tinyDataset.ts";
 import { getVerdict } from "../../../../support/toolbar.ts";
 
-it("counts the wrong and the partial results of a sharded cluster", async () => {
+it("counts the stale and the partial results of a sharded cluster", async () => {
   const frame = captureShardedFrame(createMonitoredShardedRun(shardedTestConfig(1), tinyDataset));
   const { emit } = await renderApp({ frame, shows: "plain" });
   expect(getVerdict()).toHaveAttribute("data-state", "intact");
@@ -24,7 +24,7 @@ it("counts the wrong and the partial results of a sharded cluster", async () => 
       searchCounts: { right: 9, wrong: 6, inexact: 4, partial: 1, none: 0 },
     },
   });
-  expect(getVerdict()).toHaveTextContent("3 stale results, nothing lost");
+  expect(getVerdict()).toHaveTextContent("2 stale results, 1 partial result, nothing lost");
   expect(getVerdict()).toHaveAttribute("data-state", "failed");
 });
 

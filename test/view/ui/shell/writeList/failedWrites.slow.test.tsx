@@ -35,9 +35,11 @@ it("counts each write once, and keeps a presentation's counter of unsuccessful w
   await emit(withWrites({ succeeded: 9, failed: 4, succeededLate: 1, skipped: 2 }));
   expect(counter("9 writes")).toBeVisible();
   expect(counter(/^7 unsuccessful writes/)).toHaveAccessibleDescription(
-    /4 were refused \(certainly not applied\), 1 was acknowledged only after the timeout and 2 were not sent/,
+    /4 writes refused \(certainly not applied\), 1 late \(acknowledged after the timeout\) and 2 not sent/,
   );
-  expect(screen.getByRole("status", { name: "Guarantees: 7 writes failed, none lost" })).toBeVisible();
+  expect(
+    screen.getByRole("status", { name: "Guarantees: 4 writes refused, 1 late, 2 not sent, nothing lost" }),
+  ).toBeVisible();
   await emit(withWrites({}));
   expect(counter(/^0 unsuccessful writes/)).toBeVisible();
 });
@@ -48,7 +50,7 @@ it("counts failed searches and reads in the toolbar, even if no write has failed
   await emit({ requests });
   expect(screen.getByRole("status", { name: "Guarantees: 5 searches failed, nothing lost" })).toBeVisible();
   await emit({ requests: { ...requests, reads: aRequestStatus({ failed: 1 }) } });
-  await user.click(screen.getByRole("button", { name: /6 requests failed, nothing lost/ }));
+  await user.click(screen.getByRole("button", { name: /1 read failed, 5 searches failed, nothing lost/ }));
   expect(await screen.findByText("1 read and 5 searches failed.")).toBeVisible();
 });
 
@@ -101,7 +103,7 @@ it("tells refused writes from unknown outcomes, and accounts for writes that the
   await openCounts(user);
   const failuresByClient = { c1: { ...NO_FAILURES, failed: 5 }, c2: { ...NO_FAILURES, unknown: 2 } };
   await emit(withWrites({ failed: 7, failuresByClient }));
-  expect(screen.getByText("5 refused, 2 unknown")).toBeInTheDocument();
+  expect(screen.getByText("2 unknown, 5 refused")).toBeInTheDocument();
   await user.click(screen.getByRole("button", { name: "7 unsuccessful writes. List the writes" }));
   const dialog = await screen.findByRole("dialog", { name: "Unsuccessful writes" });
   expect(dialog).toHaveAccessibleDescription(/5 were refused .* and 2 have an unknown outcome/);
@@ -126,9 +128,9 @@ it("puts the most serious figures into the verdict", async () => {
   await emit({ searchQuality: { ...none, lastCorrectAt: undefined, stale: 3 } });
   expect(getVerdict()).toHaveTextContent("3 stale results, nothing lost");
   await emit(withWrites({ failed: 2 }));
-  expect(getVerdict()).toHaveTextContent("2 writes unknown, 3 stale results");
+  expect(getVerdict()).toHaveTextContent("2 writes refused, 3 stale results");
   await emit({ stranded: { count: 6, holders: [] } });
-  expect(getVerdict()).toHaveTextContent("6 writes at risk, 2 unknown");
+  expect(getVerdict()).toHaveTextContent("6 writes at risk, 2 refused");
   await emit({ stranded: undefined, counters: { ...calmCounters, acknowledgedWritesLost: 6 } });
-  expect(getVerdict()).toHaveTextContent("6 writes lost, 2 unknown");
+  expect(getVerdict()).toHaveTextContent("6 writes lost, 2 refused");
 });

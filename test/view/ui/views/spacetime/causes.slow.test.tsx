@@ -65,12 +65,12 @@ describe("the causes are reached", () => {
   });
 
   it.each([
-    ["a write that will be rolled back", seconds(2.9)],
-    ["a lost write", seconds(3.3)],
-  ])("from the row of %s in the Write panel", async (_, at) => {
+    ["a write at risk", seconds(2.9), /at risk because.*asynchronous.*partition/],
+    ["a lost write", seconds(3.3), LOSS_SUMMARY],
+  ])("from the row of %s in the Write panel", async (_, at, summary) => {
     const page = await renderRun(STORIES.lostWrite, at);
     await page.user.click(await (await findOperations(page)).findByRole("button", { name: /^Why\? c1/ }));
-    await findAnswer(page, LOSS_SUMMARY);
+    await findAnswer(page, summary);
   });
 
   it("from the row of a stale read in the Write panel, and from no other row", async () => {
