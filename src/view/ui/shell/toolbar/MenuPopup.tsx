@@ -108,9 +108,9 @@ export default function MenuPopup(props: PopupProps) {
       <Separator />
       <ActionItems ids={["undo", "redo"]} />
       <Submenu name="Glossary and help">
-        <ActionItems ids={["glossary", "keys"]} />
+        <ActionItems ids={["keys"]} />
         <SingleKeysItem />
-        <ActionItems ids={["about"]} />
+        <ActionItems ids={["glossary", "about"]} />
       </Submenu>
     </PopupMenu>
   );
