@@ -26,7 +26,7 @@ test("the main menu opens a submenu and a dialog, and gets the focus back", asyn
   await page.keyboard.press("ArrowRight");
   await expect(menuItem(page, "Keyboard shortcuts")).toBeFocused();
   await expectAccessible(page, "the main menu with a submenu", { within: "[role=menu]" });
-  await arrowDownTo(page, menuItem(page, "Glossary"));
+  await arrowDownTo(page, menuItem(page, /^Glossary$/));
   await page.keyboard.press("Enter");
   await expect(page.getByRole("dialog", { name: "Glossary" })).toBeVisible();
   await expectAccessible(page, "the glossary", { within: "[role=dialog]" });
