@@ -60,7 +60,7 @@ function failsWithoutFault(column: DrillColumn): boolean {
 
 /** Losing nothing means nothing in a cluster that does not accept writes. */
 function summarizeWrites(column: DrillColumn, isComplete: boolean): string {
-  if (failsWithoutFault(column)) return "writes fail even when nothing is broken.";
+  if (failsWithoutFault(column)) return "writes are unsuccessful even when nothing is broken.";
   const results = listResults(column);
   const failures = countFailures(column, isComplete);
   const itemLosses = tally(results, ({ lostItems }) => lostItems.max > 0);

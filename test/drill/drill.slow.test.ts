@@ -140,7 +140,7 @@ describe("the drill", () => {
       cluster: { mode: "sync", controller: { lease: "400ms" } },
       network: { latency: { constant: "250ms" } },
     });
-    expect(summarizeDrill(table).headline).toMatch(/: writes fail even when nothing is broken\.$/);
+    expect(summarizeDrill(table).headline).toMatch(/: writes are unsuccessful even when nothing is broken\.$/);
   });
 
   it("renames a region that is named like a replica, and never guarantees a write that one disk has", async () => {

@@ -20,12 +20,13 @@ function countsOf({ run: { state } }: ClusterOracle, name = "") {
 
 export const OUTCOME_CLAIMS: readonly NarrationClaim[] = [
   [
-    /^(\w+) mode lost (?:nothing|(\d+) writes?)(?:, with (\d+)(?: writes?)? (unknown|refused|late|not sent))?$/,
+    /^(\w+) mode lost (?:nothing|(\d+) writes?)(?:, with (\d+)(?: writes?)? (unknown|refused|late|not sent|unsuccessful))?$/,
     (t, [, mode, lost = 0, many, word]) => {
       const { gone, failures } = countsOf(t, mode);
       const step = FAILURE_STEPS.find((candidate) => OUTCOME_WORDS[candidate] === word);
       return (
-        gone === Number(lost) && (step === undefined ? countFailures(failures) === 0 : failures[step] === Number(many))
+        gone === Number(lost) &&
+        (step === undefined ? countFailures(failures) === Number(many ?? 0) : failures[step] === Number(many))
       );
     },
   ],

@@ -41,6 +41,8 @@ function* checkCounts(screen: Screen, requests: readonly ExportedRequest[]): Gen
     if (rowCount > count) yield `${rowCount} rows are ${word}, but the dialog counts ${count}`;
     if (count > 0 && screen.isToolbarGreen) yield `${count} ${word}, but the toolbar is green`;
   }
+  const total = [...WRITE_WORDS, "not sent"].reduce((sum, word) => sum + countInDialog(screen, word), 0);
+  if (listCounts(toolbar, "unsuccessful").some((count) => count !== total)) yield `"${toolbar}", but "${dialog}"`;
   for (const word of WRITE_WORDS) {
     const exportedCount = requests.filter((request) => request.kind === "write" && request.word === word).length;
     if (exportedCount !== countInDialog(screen, word)) yield `the history has ${exportedCount} ${word}: "${dialog}"`;

@@ -1,4 +1,5 @@
 // Reads what each part of the screen says about a followed product, as text. It needs a DOM for the timeline's markers.
+
 import { assertDefined } from "../../src/base/assert.ts";
 import { clientId } from "../../src/base/ids.ts";
 import { seconds, ZERO } from "../../src/base/units.ts";
@@ -10,6 +11,7 @@ import { describeFailedQueries, describeFailedWrites } from "../../src/view/narr
 import { judgeAnswer } from "../../src/view/narration/search/searchSourceText.ts";
 import { selectStory } from "../../src/view/narration/selectStory.ts";
 import { selectShardedStory } from "../../src/view/narration/shards/shardedStories.ts";
+import { formatStoryText } from "../../src/view/narration/storyPhrases.ts";
 import { describeReceiptOutcome } from "../../src/view/narration/writes/writeReceiptText.ts";
 import { markResults } from "../../src/view/store/search/markedResults.ts";
 import { selectTimelineMarks } from "../../src/view/store/timeline/timelineMarks.ts";
@@ -80,7 +82,7 @@ export async function readScreen(walk: ItemWalk) {
     dialog: [describeLosses(selectLossFigures(state)), describeFailedWrites(state), describeFailedQueries(state)].join(
       " ",
     ),
-    headline: `${story.headline} ${story.reason}`,
+    headline: `${story.headline} ${formatStoryText(story)}`,
     caption: walk.story === undefined ? "" : walk.caption,
     rows,
     clientLabels: [1, 2, 3].map((client) => describeClientOperation(item.operations, clientId(client))),

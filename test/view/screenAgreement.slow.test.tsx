@@ -58,6 +58,7 @@ function pickStep(pick: Pick, walk: ItemWalk, price: number): Step {
   const steps = createSteps(walk);
   const [write, read, play, { next }] = [steps.write(client, price), steps.read(client), steps.play(wait), steps];
   const mode = pick("asynchronous", "quorum", "synchronous" as const);
+  const readPolicy = pick("any", "session", "leader", "quorum" as const);
   const groups = [[id, clientId(replica)]];
   const fault = pick<Step>(
     [`kill r${replica}`, () => walk.give({ kind: "crash", replicaId: id })],
@@ -65,6 +66,9 @@ function pickStep(pick: Pick, walk: ItemWalk, price: number): Step {
     [`partition r${replica}`, () => walk.give({ kind: "partition", groups })],
     [`pause r${replica}`, () => walk.give({ kind: "pause", replicaId: id, lasts: millis(3_000) })],
     [`wipe r${replica}`, () => walk.give({ kind: "wipe", replicaId: id })],
+    [`r${replica} lags`, () => walk.give({ kind: "lag", replicaId: id, delay: millis(1_000) })],
+    [`slow r${replica}`, () => walk.give({ kind: "slow", replicaId: id, factor: 90 })],
+    [`${readPolicy} reads`, () => walk.give({ kind: "setPolicy", readPolicy, stalenessBound: millis(500) })],
     [`switch to ${mode}`, () => walk.give({ kind: "setMode", mode })],
     [`r${replica}'s clock`, () => walk.give({ kind: "clock", replicaId: id, offset: millis(-1_000), drift: 0 })],
   );

@@ -102,7 +102,7 @@ function describeRealFindings({ realFindings = [] }: CheckedFailure, limits: Dri
 /** Losing nothing means nothing in a cluster that acknowledges no writes. */
 function describeIdleCluster({ id, recovery }: CheckedFailure, { maxLost }: DrillLimits): readonly string[] {
   if (maxLost === undefined || FAILURES[id].victim !== "nothing" || recovery === "alone") return [];
-  return ["writes fail even when nothing is broken, so the cluster cannot pass --max-lost"];
+  return ["writes are unsuccessful even when nothing is broken, so the cluster cannot pass --max-lost"];
 }
 
 export function hasLimit({

@@ -35,7 +35,7 @@ const MEASURES: readonly Measure[] = [
   ["Acknowledged writes missing", formatCount, (totals) => totals.acknowledgedWritesMissing, "unlessZero"],
   ["Writes requested", formatCount, (totals) => totals.writesRequested],
   ["Unsuccessful writes", formatCount, (totals) => totals.writesUnsuccessful],
-  ["Failed, acknowledged after timeout", formatCount, (totals) => totals.writesAcknowledgedAfterTimeout, "unlessZero"],
+  ["Of those, acknowledged late", formatCount, (totals) => totals.writesAcknowledgedAfterTimeout, "unlessZero"],
   ["Writes still waiting", formatCount, (totals) => totals.writesStalled, "unlessZero"],
   ["Longest write outage", formatMetricSeconds, (totals) => totals.longestWriteOutageSeconds],
   [

@@ -80,10 +80,12 @@ function describeRequests(reports: readonly Report[], kind: RequestKind): readon
   const failingRuns = reports.filter(({ clients }) => countUnsuccessful(clients[kind]) > 0);
   const longest = formatQuantity.s(Math.max(...reports.map(({ clients }) => clients[outage])));
   if (failingRuns.length > 0)
-    return [`Some ${kind} failed ${describeSeeds(failingRuns, reports)}. The longest ${noun} outage was ${longest}.`];
+    return [
+      `Some ${kind} ${kind === "writes" ? "were unsuccessful" : "failed"} ${describeSeeds(failingRuns, reports)}. The longest ${noun} outage was ${longest}.`,
+    ];
   if (kind !== "writes") return [];
   if (reports.every(({ clients }) => clients.writes.requests === 0)) return ["No client tried to write."];
-  return [`No write failed in any run. Clients went without an acknowledgement for up to ${longest}.`];
+  return [`No write was unsuccessful in any run. Clients went without an acknowledgement for up to ${longest}.`];
 }
 
 function describeRestores(reports: readonly Report[]): readonly string[] {

@@ -1,19 +1,19 @@
 /** The results from before a switch to or from leaderless mode, as a link or an autosave holds them. */
 import * as z from "zod/mini";
 import { micros } from "../../base/units.ts";
-import { MAX_MODE_FAULTS, type ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
+import type { ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
 import { booleanSchema, integerWithin, oneOf, strictRecord } from "../scenarios/parsing/validators.ts";
 
 const MODES = ["asynchronous", "quorum", "synchronous", "leaderless"] as const;
 const count = integerWithin(0, Number.MAX_SAFE_INTEGER);
 
-const fault = strictRecord({ kind: z.string(), atLeader: z.optional(count) });
+const fault = strictRecord({ name: z.string(), leaderSide: z.optional(count) });
 
 const result = strictRecord({
   mode: oneOf(MODES),
   acknowledged: count,
   failures: strictRecord({ failed: count, unknown: count, succeededLate: count, skipped: count }),
-  faults: z.optional(z.readonly(z.array(fault).check(z.maxLength(MAX_MODE_FAULTS)))),
+  faults: z.optional(z.readonly(z.array(fault))),
   lost: count,
   atRisk: count,
   replay: z.optional(oneOf(["included", "excluded"])),

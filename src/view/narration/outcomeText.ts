@@ -6,7 +6,7 @@
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { Command } from "../../model/protocol/commands.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
-import { FAULTS } from "../../model/protocol/faults/faultTable.ts";
+import { isRepair } from "../../model/protocol/faults/faultTable.ts";
 import { formatLatency, formatNames } from "../store/format.ts";
 import { narrateMembershipOutcome } from "./membership/membershipOutcomeStories.ts";
 import type { StoryContext } from "./storyContext.ts";
@@ -92,14 +92,6 @@ function describeNewMembers(context: StoryContext, events: readonly ClusterEvent
   if (joining.length + leaving.length === 0 || narrateMembershipOutcome(context) !== undefined) return undefined;
   if (joining.length === 0) return `${formatNames(leaving)} ${hasOrHave(leaving)} been removed.`;
   return `${formatNames(joining)} ${hasOrHave(joining)} ${leaving.length === 0 ? "joined" : `replaced ${formatNames(leaving)}`}.`;
-}
-
-/** True if the command is one that ends a fault, such as a heal or a return to normal speed. */
-function isRepair(command: Command): boolean {
-  if (command.kind === "setLink") return command.quality === undefined;
-  return Object.values(FAULTS).some(
-    ({ repair }) => repair && Object.entries(repair).every(([field, value]) => Reflect.get(command, field) === value),
-  );
 }
 
 function describeWritesAfterRepair(context: StoryContext, command: Command, story: Story) {

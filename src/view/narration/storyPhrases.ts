@@ -14,12 +14,9 @@ export const MAX_HEADLINE_CHARS = 60;
 export const MAX_REASON_CHARS = 110;
 const MAX_NAME_CHARS = 24;
 
-/** The paragraph under the headline. The outcome comes first, unless the reason has to stay next to the headline. */
-export function formatStoryText({ reason, outcome, explainedFailures, causesButton }: Story): string {
-  if (outcome === undefined) return reason;
-  const continuesHeadline =
-    explainedFailures !== undefined || causesButton !== undefined || /^(Its?|They) /.test(reason);
-  return continuesHeadline ? `${reason} ${outcome}` : `${outcome} ${reason}`;
+/** The paragraph under the headline. The reason comes first, because its pronouns may refer to the headline. */
+export function formatStoryText({ reason, outcome }: Story): string {
+  return outcome === undefined ? reason : `${reason} ${outcome}`;
 }
 
 /** A number as a word up to nine, then in digits: "two", "nine", "12". */

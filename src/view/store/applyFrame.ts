@@ -231,7 +231,7 @@ function longestLag(samples: readonly LagSample[]): number {
   return samples.reduce((longest, { lag }) => Math.max(longest, ...lag.filter((value) => !Number.isNaN(value))), 0);
 }
 
-/** The highest numbers of bad answers and failed writes, and the longest lag so far. A new branch starts again from `past`. */
+/** The highest numbers of bad answers and unsuccessful writes, and the longest lag so far. A new branch starts again from `past`. */
 function updatePeaks(before: RunState, past: LaneSeries, { frame, branchPoint, lanes }: FrameBatch): PeakMetrics {
   const clusterFacts = {
     counters: frame.counters,

@@ -3,12 +3,21 @@ import type { ClusterView } from "../../cluster/observer.ts";
 import type { WriteLoss } from "../../protocol/requests/outcomes.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
-import { computeLosses } from "./lostWrites.ts";
+import { computeLosses, type Losses } from "./lostWrites.ts";
 import { listStrandedWrites } from "./strandedWrites.ts";
 import { NO_WRITES } from "./writeTally.ts";
 
 /** Returns undefined for a write that the cluster will keep. */
 export type LossLookup = (write: Pick<AcknowledgedWrite, "requestId" | "isLost"> | undefined) => WriteLoss | undefined;
+
+/** For a caller that has computed the losses already. */
+export function toLossLookup({ doomed, pending }: Losses, strandedWrites: readonly AcknowledgedWrite[]): LossLookup {
+  const lossByRequest = new Map([
+    ...[...doomed].map(({ requestId }) => [requestId, "lost"] as const),
+    ...[...pending, ...strandedWrites].map(({ requestId }) => [requestId, "atRisk"] as const),
+  ]);
+  return (write) => write && (lossByRequest.get(write.requestId) ?? (write.isLost ? "lost" : undefined));
+}
 
 /**
  * Without `foreseesFailover`, a write is at risk only once a new leader lacks it. That is for the students' orders,
@@ -20,10 +29,5 @@ export function createLossLookup(
   { foreseesFailover = true } = {},
 ): LossLookup {
   const losses = computeLosses(cluster, { truth, lostTally: NO_WRITES });
-  const writesAtRisk = [...losses.pending, ...(foreseesFailover ? listStrandedWrites(cluster, truth, losses) : [])];
-  const lossByRequest = new Map([
-    ...[...losses.doomed].map(({ requestId }) => [requestId, "lost"] as const),
-    ...writesAtRisk.map(({ requestId }) => [requestId, "atRisk"] as const),
-  ]);
-  return (write) => write && (lossByRequest.get(write.requestId) ?? (write.isLost ? "lost" : undefined));
+  return toLossLookup(losses, foreseesFailover ? listStrandedWrites(cluster, truth, losses) : []);
 }

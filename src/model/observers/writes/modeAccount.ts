@@ -6,11 +6,11 @@ import type { ClusterView } from "../../cluster/observer.ts";
 import type { ReplicationMode } from "../../protocol/config/config.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
 import { countFailures, type FailureStep, NO_FAILURES, type RequestEvent } from "../../protocol/requests/requests.ts";
-import { MAX_MODE_FAULTS, type ModeCounts, type ModeFault } from "../../protocol/writes/modeCounts.ts";
+import { type ModeCounts, type ModeFault, UNMATCHED_FAULT } from "../../protocol/writes/modeCounts.ts";
 import { type DiscardedWrites, tallyEntries } from "../backups/discardedWrites.ts";
-import { hasOngoingFault } from "../requests/requestAccount.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { Losses } from "./lostWrites.ts";
+import { hasInheritedFault } from "./modeFaults.ts";
 import { tallyWrites, type WriteTally } from "./writeTally.ts";
 
 interface ModeOutcomes {
@@ -60,6 +60,9 @@ function getOutcomes({ outcomes }: ModeAccount, mode: ReplicationMode): ModeOutc
   return assertDefined(outcomes.get(mode), "a mode that the run has used");
 }
 
+/** A mode that has met more faults and repairs than this is not compared with another. */
+const MAX_MODE_FAULTS = 30;
+
 /** Call this after every command. `fault` describes the command, if it is one. */
 export function recordModeCommand(
   { modes, lostTally }: Pick<ModeTracking, "modes" | "lostTally">,
@@ -69,12 +72,13 @@ export function recordModeCommand(
   const { mode } = cluster.config.cluster;
   const isSwitch = findModeAt(modes, cluster.now) !== mode;
   if (isSwitch) beginPeriod(modes, cluster.now, mode);
-  const metFault = isSwitch && hasOngoingFault(cluster) ? { kind: "ongoing" } : fault;
+  const metFault = isSwitch && hasInheritedFault(cluster) ? UNMATCHED_FAULT : fault;
   if (metFault === undefined) return;
   const outcomes = getOutcomes(modes, mode);
   // The faults of an earlier period that cost nothing are not behind any count.
   const isUnharmed = outcomes.isResumed && countFailures(outcomes.failures) + lostTally[mode] === 0;
-  outcomes.faults = [...(isUnharmed ? [] : outcomes.faults), metFault].slice(0, MAX_MODE_FAULTS);
+  const earlierFaults = isUnharmed ? [] : outcomes.faults;
+  outcomes.faults = earlierFaults.length < MAX_MODE_FAULTS ? [...earlierFaults, metFault] : [UNMATCHED_FAULT];
   outcomes.isResumed = false;
 }
 

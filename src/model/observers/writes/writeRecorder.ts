@@ -17,7 +17,7 @@ import { addObserver } from "../combineObservers.ts";
 import { monitorOf } from "../monitor.ts";
 import { hasEntry } from "../replication/logSurvival.ts";
 import { ObstacleRecorder } from "../requests/obstacleRecorder.ts";
-import { createLossLookup } from "./lossLookup.ts";
+import { toLossLookup } from "./lossLookup.ts";
 import { LossRecorder } from "./lossRecorder.ts";
 import { computeLosses } from "./lostWrites.ts";
 import { listStrandedWrites } from "./strandedWrites.ts";
@@ -91,9 +91,9 @@ export class WriteRecorder {
     const losses = computeLosses(this.#state, monitor);
     const outcomes = new Map<RequestId, LostWrite["outcome"]>();
     for (const { requestId } of losses.doomed) outcomes.set(requestId, "doomed");
-    for (const { requestId } of listStrandedWrites(this.#state, monitor.truth, losses))
-      outcomes.set(requestId, "stranded");
-    const lossOf = createLossLookup(this.#state, monitor.truth);
+    const strandedWrites = listStrandedWrites(this.#state, monitor.truth, losses);
+    for (const { requestId } of strandedWrites) outcomes.set(requestId, "stranded");
+    const lossOf = toLossLookup(losses, strandedWrites);
     return [...this.#acknowledged].flatMap(([requestId, { write, isLate, entryId, loss }]) => {
       const isRecovered = entryId !== undefined && isInRanges(monitor.discarded.recovered, entryId);
       const outcome = loss === undefined || isRecovered ? outcomes.get(requestId) : "lost";

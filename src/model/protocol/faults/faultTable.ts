@@ -186,3 +186,12 @@ export function hasEffect(
 ): boolean {
   return isFaultKind(kind) && effects.includes(FAULTS[kind].effect);
 }
+
+/** True for a command that ends a fault, such as a heal or a return to normal speed. */
+export function isRepair(command: { readonly kind: string }): boolean {
+  const fields = new Map<string, unknown>(Object.entries(command));
+  if (command.kind === "setLink") return fields.get("quality") === undefined;
+  return Object.values(FAULTS).some(
+    ({ repair }) => repair && Object.entries(repair).every(([name, value]) => fields.get(name) === value),
+  );
+}

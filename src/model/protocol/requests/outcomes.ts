@@ -26,6 +26,6 @@ export const OUTCOME_WORDS = {
 } as const satisfies Record<WriteOutcome | WriteLoss | "discarded" | "unanswered" | "stale", string>;
 
 /** True if the client has the acknowledgement, even a late one. */
-export function isAcknowledged(outcome: string): boolean {
+export function isAcknowledged(outcome: keyof typeof OUTCOME_WORDS | "answered"): boolean {
   return outcome === "acknowledged" || outcome === "succeededLate";
 }

@@ -66,7 +66,7 @@ export interface RequestStatus extends RequestCounts {
   readonly lastFailedAt: Micros | undefined;
 }
 
-/** A time in which some client's writes failed, or took far longer than before. */
+/** A time in which some client's writes were unsuccessful, or took far longer than before. */
 export interface WriteOutage {
   readonly from: Micros;
   /** Undefined while the outage lasts. */

@@ -3,15 +3,16 @@ import type { Micros } from "../../../base/units.ts";
 import type { ReplicationMode } from "../config/config.ts";
 import type { FailureCounts } from "../requests/requests.ts";
 
-/** A mode remembers this many faults. Modes that have met as many are not compared. */
-export const MAX_MODE_FAULTS = 30;
-
-/** A fault that a mode has met. The kind "ongoing" stands for the faults that were in effect at the switch to it. */
+/** A fault or repair that a mode has met. */
 export interface ModeFault {
-  readonly kind: string;
-  /** 1 if the fault hit the leader, and 0 if not. For a partition, the number of replicas on the leader's side. */
-  readonly atLeader?: number | undefined;
+  /** The command and its strength, without its target, such as "slow 90". */
+  readonly name: string;
+  /** How many of the replicas that it affects are the leader or, in a partition, on the leader's side. */
+  readonly leaderSide?: number | undefined;
 }
+
+/** Stands for faults that last across a switch, or that are too many to record. It matches nothing. */
+export const UNMATCHED_FAULT: ModeFault = { name: "unmatched" };
 
 /**
  * An acknowledged write belongs to the mode in which a replica acknowledged it, even if it is rolled back in another.
@@ -22,7 +23,7 @@ export interface ModeCounts {
   /** Includes the writes that were acknowledged only after their timeout. */
   readonly acknowledged: number;
   readonly failures: FailureCounts;
-  /** The faults behind these counts, oldest first. */
+  /** The faults and repairs behind these counts, oldest first. */
   readonly faults: readonly ModeFault[];
   readonly counters: { readonly acknowledgedWritesLost: number; readonly writesRecovered?: number };
   readonly doomedWrites: number;

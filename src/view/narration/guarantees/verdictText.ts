@@ -7,7 +7,7 @@ import { selectFailures } from "../../store/requests/failedRequests.ts";
 import { countWrongResults, selectStaleReplicas, type WrongResultCounts } from "../../store/search/wrongResults.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { selectLossFigures } from "../../store/writes/lostWrites.ts";
-import { formatOutcomes, listFailedQueries, listWriteOutcomes, type OutcomeCount } from "../requests/counterText.ts";
+import { formatOutcomes, listFailedQueries, listWriteOutcomes } from "../requests/counterText.ts";
 import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 
 export interface RunVerdict {
@@ -27,24 +27,23 @@ function createVerdict(state: RunVerdict["state"], label: string, shortText: str
 /** The toolbar has room for this many counts. Its dialog has them all. */
 const MAX_COUNTS = 2;
 
-function judgeRequests(outcomes: readonly OutcomeCount[], results: WrongResultCounts): RunVerdict | undefined {
+function judgeRequests(view: ViewState, results: WrongResultCounts): RunVerdict | undefined {
+  const [failures, queries] = [selectFailures(view, "writes"), listFailedQueries(view)];
   const flaws = (["stale", "partial"] as const)
     .map((word) => ({ word, count: results[word] }))
     .filter(({ count }) => count > 0);
-  const [first] = [...outcomes, ...flaws];
+  const outcomes = [...listWriteOutcomes(failures, queries.length + flaws.length > 0 ? 1 : MAX_COUNTS), ...queries];
+  const [first] = [...listWriteOutcomes(failures, 1), ...queries, ...flaws];
   if (first === undefined) return undefined;
   const requestTexts = formatOutcomes(outcomes);
   const flawTexts = flaws.map(({ word, count }) => plural(count, `${word} result`));
-  const description = [...requestTexts, ...flawTexts, "nothing lost"].join(", ");
   const shownTexts =
     outcomes.length > 0 && flaws.length > 0
       ? [requestTexts[0], flawTexts[0]]
       : [...[...requestTexts, ...flawTexts].slice(0, MAX_COUNTS), "nothing lost"];
   return {
-    state: "failed",
-    label: shownTexts.join(", "),
-    shortText: `${formatCount(first.count)} ${first.word}`,
-    description,
+    ...createVerdict("failed", shownTexts.join(", "), `${formatCount(first.count)} ${first.word}`),
+    description: [...requestTexts, ...flawTexts, "nothing lost"].join(", "),
   };
 }
 
@@ -64,9 +63,8 @@ function judgeRun(view: ViewState): RunVerdict {
   const { state, note, sentence, shortText } = summarizeGuarantees(view, losses);
   const verdict = { state, label: sentence, shortText, description: note === "" ? sentence : `${note}: ${sentence}` };
   if (state === "broken") return verdict;
-  const writeOutcomes = listWriteOutcomes(selectFailures(view, "writes"));
-  const [firstOutcome] = formatOutcomes(writeOutcomes, "write");
-  const failedSuffix = firstOutcome === undefined ? "" : `, ${firstOutcome}`;
+  const [outcome] = formatOutcomes(listWriteOutcomes(selectFailures(view, "writes"), 1), "write");
+  const failedSuffix = outcome === undefined ? "" : `, ${outcome}`;
   if (state === "named") {
     const suffix = losses.atRisk > 0 ? `, ${formatCount(losses.atRisk)} at risk` : failedSuffix;
     return { ...verdict, label: `${plural(losses.lost, "write")} lost${suffix}` };
@@ -87,7 +85,7 @@ function judgeRun(view: ViewState): RunVerdict {
       `${formatCount(recoveredCount)} recovered`,
     );
   const results = countWrongResults(view);
-  const warning = judgeRequests([...writeOutcomes, ...listFailedQueries(view)], results) ?? judgePreview(view);
+  const warning = judgeRequests(view, results) ?? judgePreview(view);
   if (warning !== undefined || state !== "intact") return warning ?? verdict;
   const { inexact } = results;
   if (inexact > 0)

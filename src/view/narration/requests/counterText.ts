@@ -19,11 +19,11 @@ export interface OutcomeCount {
   readonly word: string;
 }
 
-/** Leaves out the outcomes that no write has. */
-export function listWriteOutcomes(counts: FailureCounts): readonly OutcomeCount[] {
-  return FAILURE_STEPS.flatMap((step) =>
-    counts[step] > 0 ? ({ count: counts[step], noun: "write", word: OUTCOME_WORDS[step] } as const) : [],
-  );
+/** Leaves out the outcomes that no write has. If there are more than `maxCount`, returns only their total. */
+export function listWriteOutcomes(counts: FailureCounts, maxCount = Infinity): readonly OutcomeCount[] {
+  const steps = FAILURE_STEPS.filter((step) => counts[step] > 0);
+  if (steps.length > maxCount) return [{ count: countFailures(counts), noun: "write", word: "unsuccessful" }];
+  return steps.map((step) => ({ count: counts[step], noun: "write", word: OUTCOME_WORDS[step] }));
 }
 
 export function listFailedQueries(state: RequestFacts): readonly OutcomeCount[] {
@@ -35,7 +35,7 @@ export function listFailedQueries(state: RequestFacts): readonly OutcomeCount[] 
   return outcomes.filter(({ count }) => count > 0);
 }
 
-export function formatRequestCount({ count, noun }: OutcomeCount): string {
+function formatRequestCount({ count, noun }: OutcomeCount): string {
   return plural(count, noun, noun === "search" ? "searches" : undefined);
 }
 

@@ -13,7 +13,7 @@ import type { Story } from "../storyTypes.ts";
 function summarizeMode(result: ModeResult): string {
   const { mode, lost, atRisk } = result;
   const name = `${MODE_TITLES[mode]} mode`;
-  const [outcome] = formatOutcomes(listWriteOutcomes(result.failures), lost > 0 ? "write" : undefined);
+  const [outcome] = formatOutcomes(listWriteOutcomes(result.failures, 1), lost > 0 ? "write" : undefined);
   if (lost === 0 && atRisk > 0)
     return `${name} ${result.isRecorded ? "had" : "has"} ${plural(atRisk, "write")} at risk.`;
   return `${name} lost ${lost === 0 ? "nothing" : plural(lost, "write")}${outcome === undefined ? "" : `, with ${outcome}`}.`;

@@ -20,8 +20,9 @@ function relabel({ allShards, lanes: { marks }, reportedAtRisk: requestIds }: Ru
   if (allShards !== undefined || requestIds.length === 0) return undefined;
   const cached = relabelCache.get(marks);
   if (cached?.requestIds === requestIds) return cached;
+  const idsAtRisk = new Set(requestIds);
   const isAtRisk = ({ event: { fact } }: LaneMark): boolean =>
-    fact.kind === "writeLost" && requestIds.includes(fact.requestId);
+    fact.kind === "writeLost" && idsAtRisk.has(fact.requestId);
   const result: RelabelledMarks = {
     requestIds,
     events: marks.filter(isAtRisk).map(({ event }) => event),

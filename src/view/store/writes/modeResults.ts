@@ -2,7 +2,7 @@
 import type { ReplicationMode } from "../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { addFailures, countFailures, NO_FAILURES } from "../../../model/protocol/requests/requests.ts";
-import { MAX_MODE_FAULTS, type ModeResult } from "../../../model/protocol/writes/modeCounts.ts";
+import { type ModeResult, UNMATCHED_FAULT } from "../../../model/protocol/writes/modeCounts.ts";
 import type { ViewState } from "../viewStore.ts";
 import { countLossFigures } from "./lostWrites.ts";
 
@@ -19,9 +19,7 @@ export function sumModeCounts(parts: readonly Pick<Frame, "modes">[]): readonly 
       failures: addFailures(sum.failures, counts.failures),
       // A machine hosts the leaders of some shards and followers of others.
       faults:
-        parts.length === 1
-          ? counts.faults
-          : [...(sum.faults ?? []), ...counts.faults.map(({ kind }) => ({ kind }))].slice(0, MAX_MODE_FAULTS),
+        parts.length === 1 ? counts.faults : [...(sum.faults ?? []), ...counts.faults.map(({ name }) => ({ name }))],
       lost: sum.lost + lost,
       atRisk: sum.atRisk + atRisk,
     });
@@ -108,16 +106,17 @@ export function rankOtherModes(modes: readonly ModeResult[]): readonly ModeResul
 }
 
 function haveMetSameFaults({ faults = [] }: ModeResult, { faults: otherFaults = [] }: ModeResult): boolean {
-  if (faults.length === 0 || faults.length >= MAX_MODE_FAULTS || faults.length !== otherFaults.length) return false;
+  if (faults.length === 0 || faults.length !== otherFaults.length) return false;
   // A leaderless cluster has no leader that a fault could hit.
-  return faults.every(({ kind, atLeader }, index) => {
+  return faults.every(({ name, leaderSide }, index) => {
     const other = otherFaults[index];
-    return kind === other?.kind && (atLeader ?? other.atLeader) === (other.atLeader ?? atLeader);
+    const isSameName = name === other?.name && name !== UNMATCHED_FAULT.name;
+    return isSameName && (leaderSide ?? other.leaderSide) === (other.leaderSide ?? leaderSide);
   });
 }
 
 /**
- * The modes to show side by side: those that have met the same faults as the current mode, which comes last. Empty if
+ * The modes to show side by side: those that have met the same faults and repairs as the current mode, which comes last. Empty if
  * there is none, or if another mode has lost writes that the comparison would hide.
  */
 export function selectFairComparison(facts: ModeFacts): readonly ModeResult[] {

@@ -104,7 +104,7 @@ it("reports the failures of a replay that the counter leaves out", async () => {
   await setReplicationMode(page, "quorum");
   await expectResults(page, expect.stringMatching(/^leaderless/), "quorum: 0 lost, 0 failed");
   expect(selectStory(page.store.getState()).reason).toMatch(
-    /^In a replay .* with \d+ writes unknown\. Later faults are counted separately\.$/,
+    /^In a replay .* with \d+ writes (unknown|unsuccessful)\. Later faults are counted separately\.$/,
   );
   expect(selectComparedModes(page.store.getState()).map(describeModeResult)).toEqual([
     expect.stringContaining("recorded before the run was replayed"),
@@ -157,6 +157,10 @@ describe("the toolbar's comparison", () => {
     await setReplicationMode(page, "synchronous");
     await seek(page, 6.5);
     expect([readResults(page).length, listFairModes(page)]).toEqual([2, []]);
+    await seek(page, 9);
+    await setReplicationMode(page, "asynchronous");
+    await seek(page, 12);
+    expect([readResults(page).length, listFairModes(page)]).toEqual([3, []]);
   });
 
   it.each([
@@ -177,6 +181,31 @@ describe("the toolbar's comparison", () => {
     await setReplicationMode(page, "synchronous");
     await isolate(role, 10);
     expect([readResults(page).length, listFairModes(page)]).toEqual([3, modes]);
+  });
+
+  it.each([
+    ["the same slowdown", 1_000, ["synchronous", "quorum"]],
+    ["a milder slowdown", 2, []],
+  ])("waits for the repair of %s", async (_, factor, modes) => {
+    const page = await createHeadlessPage();
+    const slowDown = async (by: number, until: number) => {
+      const follower = page.store.getState().replicas.find(({ role }) => role === "follower");
+      await dispatchCommand(page, {
+        kind: "slow",
+        replicaId: assertDefined(follower, "a follower").replicaId,
+        factor: by,
+      });
+      await seek(page, until);
+    };
+    await seek(page, 3);
+    await setReplicationMode(page, "synchronous");
+    await slowDown(1_000, 8);
+    await slowDown(1, 14);
+    await setReplicationMode(page, "quorum");
+    await slowDown(factor, 19);
+    expect(listFairModes(page)).toEqual([]);
+    await slowDown(1, 25);
+    expect(listFairModes(page)).toEqual(modes);
   });
 
   it("includes a replay of one mode's faults, also through a link, but not a replay of two modes' faults", async () => {

@@ -95,6 +95,8 @@ describe("describeEvent", () => {
         "You resumed r1",
         "You made r1 5 times slower",
         "r1 is back to full speed",
+        "You made r1 lag 1 s behind",
+        "You ended r1's lag",
         "r1 now rejects replicated writes, but still votes",
         "r1 accepts replicated writes again",
         "You set r1's clock 1 s ahead and 20% fast",

@@ -63,7 +63,7 @@ it.each([undefined, { ...DEFAULT_SHARDS, count: 5, machines: 5 }])(
     const { headline, reason } = give(HEAL);
     const { lost } = selectLossFigures(state());
     expect(lost).toBeGreaterThan(1);
-    expect(headline).toMatch(/^Quorum mode lost nothing, with \d+ writes (unknown|refused)\.$/);
+    expect(headline).toMatch(/^Quorum mode lost nothing, with \d+ writes (unknown|unsuccessful)\.$/);
     expect(reason).toContain(`Asynchronous mode lost ${lost} writes`);
   },
 );

@@ -171,7 +171,7 @@ export function VerdictsDialog() {
       <SegmentedControl label="What to show" value={view} choices={views} onChoose={setView} />
       {view === "now" ? modes.map((result) => <p key={result.mode}>{describeModeResult(result)}</p>) : null}
       {view === "now" && modes.length > 0 && !isFair ? (
-        <p className="note">The modes have not met the same faults, so these figures do not compare them.</p>
+        <p className="note">These figures compare the modes only if each met the same faults and repairs.</p>
       ) : null}
       {view === "now" && modes.some(({ isRecorded }) => isRecorded) ? (
         <p className="strong">Everything below describes only the replayed run, from its beginning.</p>

@@ -1,11 +1,12 @@
 /** Finds the faults that the open run already has, so that a comparison can repeat them or say that there are none. */
+
 import { formatCount, formatList } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { groupBy } from "../../../../base/groupBy.ts";
 import { type Micros, maxTime } from "../../../../base/units.ts";
 import type { Command, SelectorCommand, TimedCommand } from "../../../../model/protocol/commands.ts";
 import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
-import { findFault } from "../../../../model/protocol/faults/faultTable.ts";
+import { isRepair } from "../../../../model/protocol/faults/faultTable.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { FAULT_DISPLAY } from "../../../store/faults/faultDisplay.ts";
 
@@ -36,22 +37,16 @@ export function nameAction(command: Command | SelectorCommand): string {
 
 const MAX_NAMED_FAULTS = 3;
 
-const REPAIRS = Object.entries(FAULT_DISPLAY).flatMap(([kind, { noun }]) => (noun && findFault(kind)?.repair) || []);
-
-function isRepair({ command, ends }: TimedCommand): boolean {
-  if (ends !== undefined) return true;
+function endsFault({ command, ends }: TimedCommand): boolean {
   const verb = command.kind === "aimed" ? command.verb : command;
-  if (verb.kind === "setLink") return verb.quality === undefined;
-  if (verb.kind === "setGameDay") return verb.plan === undefined;
-  const fields = new Map<string, unknown>(Object.entries(verb));
-  return REPAIRS.some((repair) => Object.entries(repair).every(([name, value]) => fields.get(name) === value));
+  return ends !== undefined || (verb.kind === "setGameDay" ? verb.plan === undefined : isRepair(verb));
 }
 
 function listFaults({ commands }: RunInputs): readonly { readonly at: Micros; readonly name: string }[] {
   return commands.flatMap((entry) => {
     const { at, command } = entry;
     const name = FAULT_NAMES[kindOf(command)];
-    return name === undefined || isRepair(entry) ? [] : [{ at, name }];
+    return name === undefined || endsFault(entry) ? [] : [{ at, name }];
   });
 }
 
@@ -60,7 +55,7 @@ export function findFaultPeriod(inputs: RunInputs): ComparedSpan | undefined {
   const faults = listFaults(inputs);
   const [first, last] = [faults[0], faults.at(-1)];
   if (first === undefined || last === undefined) return undefined;
-  return { from: first.at, to: maxTime(last.at, inputs.commands.findLast(isRepair)?.at ?? last.at) };
+  return { from: first.at, to: maxTime(last.at, inputs.commands.findLast(endsFault)?.at ?? last.at) };
 }
 
 /** True if a compared run has a fault before the comparison ends. An earlier fault counts, since it may still last. */

@@ -37,9 +37,7 @@ it("counts each write once, and keeps a presentation's counter of unsuccessful w
   expect(counter(/^7 unsuccessful writes/)).toHaveAccessibleDescription(
     /4 writes refused \(certainly not applied\), 1 late \(acknowledged after the timeout\) and 2 not sent/,
   );
-  expect(
-    screen.getByRole("status", { name: "Guarantees: 4 writes refused, 1 late, 2 not sent, nothing lost" }),
-  ).toBeVisible();
+  expect(screen.getByRole("status", { name: "Guarantees: 7 writes unsuccessful, nothing lost" })).toBeVisible();
   await emit(withWrites({}));
   expect(counter(/^0 unsuccessful writes/)).toBeVisible();
 });

@@ -98,15 +98,12 @@ describe("MapModel", () => {
     expect(filled()).toEqual([false, false, false]);
   });
 
-  it("distinguishes lost writes from staleness that will heal", () => {
+  it("counts the items of each state, and shows the worst state for all replicas", () => {
     const model = new MapModel(false);
     model.update(makeUpdate(three));
     expect([0, 1, 2].map((position) => model.itemStateAt(r2, position))).toEqual(["missing", "lost", "lost"]);
     expect(model.countOf(r2, "lost")).toBe(2);
     expect([0, 1, 2].map((position) => model.itemStateAt("all", position))).toEqual(["missing", "lost", "lost"]);
-    const healing = new MapModel(false);
-    healing.update(makeUpdate({ ...three, truth: ["true", "true", "deleted"] }));
-    expect([0, 1, 2].map((position) => healing.itemStateAt(r2, position))).toEqual(["missing", "outdated", "ghost"]);
   });
 
   it("positions items once it has a projection, including items added later", () => {

@@ -43,7 +43,7 @@ export default function RecentShardSearches() {
     ["stale", wrong - inexact],
     ["inexact", inexact],
     ["partial", partial],
-    ["no response", none],
+    ["failed", none],
   ] as const;
   const last = answers.filter(({ outcome }) => outcome !== "skipped").toReversed();
   return (

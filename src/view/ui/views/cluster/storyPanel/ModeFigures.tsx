@@ -17,7 +17,7 @@ export function ModeFigures({ result, isCompact = false }: ModeFiguresProps): Re
   const { lost, atRisk, isRecorded, failures } = result;
   // A recorded result is frozen at the switch.
   const risk = atRisk > 0 ? [`${formatCount(atRisk)} ${isRecorded ? "then " : ""}${OUTCOME_WORDS.atRisk}`] : [];
-  const warnings = [...risk, ...formatOutcomes(listWriteOutcomes(failures), "write")];
+  const warnings = [...risk, ...formatOutcomes(listWriteOutcomes(failures, 1), "write")];
   const showsLost = lost > 0 || (isCompact ? warnings.length === 0 : atRisk === 0);
   const shownWarnings = warnings.slice(0, (isCompact ? 1 : 2) - Number(showsLost)).join(", ");
   const Icon = lost > 0 ? X : Check;

@@ -46,7 +46,7 @@ export function SearchStats() {
         figures={[
           ["correct", right],
           ["stale or inexact", wrong],
-          ["empty or no response", empty + unansweredCount],
+          ["empty or failed", empty + unansweredCount],
         ]}
       />
       {kinds.length === 0 ? null : <p className="note">Stale or inexact: {kinds.join(", ")}.</p>}
