@@ -22,7 +22,7 @@ for (const { name, cluster } of CASES) {
     ] as const) {
       await resize(page, width, height);
       for (const id of ["r1", "r2"]) {
-        for (const words of [/^lag \d+(\.\d)? s(,|$)/, /(^|, )(queue \d+|\d+ stale)$/])
+        for (const words of [/^lag \d+(\.\d)? s(,|$)/, /(^|, )(queue \d+|lacks \d+)$/])
           await expect(replica(page, id).getByText(words).filter({ visible: true })).toBeInViewport({ ratio: 0.9 });
       }
       await expect.poll(() => findLayoutProblems(page)).toEqual([]);

@@ -149,7 +149,7 @@ test("the class sees what a slow follower and a partition cost in each mode", { 
   // The replay has met the faults of both earlier modes.
   await expect(verdict(page)).toHaveText(/^[1-9]\d* writes unknown/);
   await expect(story(page)).toContainText("In a replay of all the earlier faults, leaderless mode lost nothing, with");
-  await slowAndRestore(page, /^(\d+) stale$/);
+  await slowAndRestore(page, /^lacks (\d+)$/);
   // The minority stores the writes that time out there, so each side lacks something.
   await partitionInHalves(page, 5);
   await expect(headline(page)).toHaveText("r1 and r5 are isolated. r1's client cannot write.");
@@ -172,5 +172,5 @@ test("the class sees what a slow follower and a partition cost in each mode", { 
   await otherUserPage.setViewportSize({ width: 390, height: 844 });
   await expect(verdict(otherUserPage)).toBeInViewport({ ratio: 0.99 });
   await button(otherUserPage, `${asynchronous} ${leaderless}`).click();
-  await expect(otherUserPage.getByRole("dialog")).toContainText(`and lost none of them. ${failed} writes unknown (`);
+  await expect(otherUserPage.getByRole("dialog")).toContainText(`in time, and lost none. ${failed} writes unknown (`);
 });

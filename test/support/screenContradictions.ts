@@ -54,6 +54,12 @@ function* checkCounts(screen: Screen, requests: readonly ExportedRequest[]): Gen
       !/violat/i.test(toolbar)
     )
       yield `the toolbar says "${toolbar}", and the dialog "${dialog}"`;
+  for (const text of countInDialog(screen, "lost") === 0 && countInDialog(screen, "at risk") > 0
+    ? screen.lossNotes
+    : [])
+    if (says(text, "lost")) yield `"${text}", but the writes are only at risk`;
+  if (screen.acknowledgedByMode.reduce((sum, count) => sum + count, 0) !== screen.acknowledged)
+    yield `the modes acknowledged ${screen.acknowledgedByMode} writes, and the run ${screen.acknowledged}`;
   for (const text of [toolbar, dialog, headline, caption])
     if (/writes?( (is|are|have|has))? fail(ed|ing)|failed write|(lost|risk), [\d,]+ failed/i.test(text))
       yield `"${text}" calls a write failed`;
@@ -105,15 +111,19 @@ function* checkRequests(screen: Screen, requests: readonly ExportedRequest[]): G
 }
 
 function* checkReplicas(screen: Screen): Generator<string> {
-  for (const { replicaId, mapCaption, mapState, tab, tabForProduct } of screen.replicas) {
+  for (const { replicaId, isStaleOnStage, mapCaption, mapState, tab, tabForProduct } of screen.replicas) {
     const name = nameOf(replicaId);
-    const mapWord = ["missing", "deleted", "in flight"].includes(mapState) ? "stale" : mapState;
-    const tabWord = tabForProduct.replace(/^\d+ /, "");
+    const mapWord = ["missing", "deleted", "not yet applied"].includes(mapState) ? "stale" : mapState;
+    const tabWord = tabForProduct.replace(/^(lacks )?\d+ /, "");
     const isFault = (word: string) => ["stale", ...LOSS_WORDS].includes(word);
     if (isFault(tabWord) && mapWord !== tabWord)
       yield `on ${name}, the map says "${mapState}" and the tab "${tabForProduct}"`;
     if (mapWord !== "stale" && isFault(mapWord) && !says(mapCaption, mapWord) && !says(mapCaption, "lost"))
       yield `on ${name}, the product is ${mapState}, but the map's caption is "${mapCaption}"`;
+    if ((mapState === "stale" && !isStaleOnStage && !screen.hasConflict) || (mapState === "held" && isStaleOnStage))
+      yield `on ${name}, the map says "${mapState}", and the stage does not`;
+    for (const text of [mapCaption, tab])
+      if (says(text, "at risk") && !says(text, "lacks")) yield `"${text}" reads as if ${name} held the writes at risk`;
     if (says(mapCaption, "wrong")) yield `the map's caption "${mapCaption}" has a word of its own`;
     for (const word of LOSS_WORDS)
       for (const text of [mapCaption, tab])
@@ -125,6 +135,14 @@ function* checkReplicas(screen: Screen): Generator<string> {
     if (isOnlyWrite && isFault(mapWord) && mapWord !== (loss ?? "stale"))
       yield `on ${name}, the map says "${mapState}" about "${write?.text}"`;
   }
+}
+
+/** With a leader, a write that a later one has replaced cannot be current again unless the later one is undone. */
+export function findRevivedWrites(before: Screen, after: Screen): readonly string[] {
+  return after.rows.flatMap(({ operation, text }) => {
+    const earlier = before.rows.find((row) => row.operation.requestId === operation.requestId);
+    return says(earlier?.text, "replaced") && text.includes("✓") ? `"${text}" was "${earlier?.text}"` : [];
+  });
 }
 
 function* checkCaption({ caption, rows }: Screen): Generator<string> {

@@ -6,12 +6,14 @@ import { seconds, ZERO } from "../../src/base/units.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../src/model/protocol/replication/replicaContents.ts";
 import { describeClientOperation } from "../../src/view/narration/following/clientText.ts";
 import { describeEnding, describeOperation } from "../../src/view/narration/following/operationText.ts";
+import { rewordViolation } from "../../src/view/narration/guarantees/guaranteeText.ts";
 import { selectVerdict } from "../../src/view/narration/guarantees/verdictText.ts";
 import { describeFailedQueries, describeFailedWrites } from "../../src/view/narration/requests/counterText.ts";
 import { judgeAnswer } from "../../src/view/narration/search/searchSourceText.ts";
 import { selectStory } from "../../src/view/narration/selectStory.ts";
 import { selectShardedStory } from "../../src/view/narration/shards/shardedStories.ts";
 import { formatStoryText } from "../../src/view/narration/storyPhrases.ts";
+import { findLossTimes } from "../../src/view/narration/writes/lossTimes.ts";
 import { describeReceiptOutcome } from "../../src/view/narration/writes/writeReceiptText.ts";
 import { markResults } from "../../src/view/store/search/markedResults.ts";
 import { selectTimelineMarks } from "../../src/view/store/timeline/timelineMarks.ts";
@@ -54,6 +56,7 @@ async function readReplicas({ session, item }: ItemWalk) {
       const product = products.filter((result) => result.item.id === PRODUCT);
       return {
         replicaId: answer.replicaId,
+        isStaleOnStage: item.copies.some(({ replicaId, isStale }) => replicaId === answer.replicaId && isStale),
         mapCaption: describeReplicaGaps(model, answer),
         mapState: ITEM_STATE_LABELS[model.itemStateAt(answer.replicaId, position)],
         tab: judgeAnswer(products).label,
@@ -84,6 +87,18 @@ export async function readScreen(walk: ItemWalk) {
     ),
     headline: `${story.headline} ${formatStoryText(story)}`,
     caption: walk.story === undefined ? "" : walk.caption,
+    // Texts that speak of a loss without counting it.
+    lossNotes: [
+      rewordViolation(
+        state.verdicts.find(({ name }) => name === "AcknowledgedWritesKept")?.message ?? "",
+        selectLossFigures(state),
+      ),
+      findLossTimes(state).size > 0 ? "a product has lost a write" : "",
+      story.stageMarks?.lostWrites === undefined ? "" : `the stage shows ${story.stageMarks.lostWrites.count} lost`,
+    ],
+    acknowledgedByMode: state.modeResults.map(({ acknowledged }) => acknowledged),
+    acknowledged: state.requests?.writes.succeeded ?? 0,
+    hasConflict: item.conflict.length > 0,
     rows,
     clientLabels: [1, 2, 3].map((client) => describeClientOperation(item.operations, clientId(client))),
     bars: history.operations.map((operation) => ({ operation, text: labelOperation(history, operation) })),

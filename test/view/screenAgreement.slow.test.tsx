@@ -8,7 +8,7 @@ import { controllerStories, regionStories } from "../../src/view/narration/lazyS
 import { caseCount } from "../support/cases.ts";
 import { listExportedRequests } from "../support/exportedHistory.ts";
 import { type ItemWalk, startWalk } from "../support/itemWalk.ts";
-import { findContradictions } from "../support/screenContradictions.ts";
+import { findContradictions, findRevivedWrites } from "../support/screenContradictions.ts";
 import { readScreen } from "../support/screenReading.ts";
 import { createPicker, type Pick } from "../support/seededPicker.ts";
 
@@ -146,10 +146,31 @@ describe("in demonstrations with a known ending", () => {
     for (const steps of [[partition, write(1, 149), play(30)], [play(2_000)]]) {
       const { toolbar, rows, replicas } = await expectAgreement(...steps);
       expect([toolbar, rows[0]?.text]).toEqual(["1 write at risk", "c1 wrote €149: at risk, on 1 of 3"]);
-      expect(replicas[1]).toMatchObject({ mapCaption: "1 at risk", tab: "1 at risk" });
+      expect(replicas[1]).toMatchObject({ mapCaption: "lacks 1 at risk", tab: "lacks 1 at risk" });
     }
     const { toolbar, replicas } = await expectAgreement(give({ kind: "heal" }), play(1_000));
     expect([toolbar, replicas[1]?.mapCaption, replicas[1]?.tab]).toEqual(["1 write lost", "1 lost", "1 lost"]);
+  });
+
+  it("writes stay at risk after their entries are replaced, until their leader rolls them back", async () => {
+    const { give, play, expectAgreement } = await start({ mode: "async", leader: "r1" }, BUSY);
+    const partition = give({ kind: "partition", groups: [[r1, clientId(1)]] });
+    const { toolbar, lossNotes } = await expectAgreement(partition, play(4_000), give({ kind: "heal" }));
+    expect([toolbar, lossNotes[0]]).toEqual([expect.stringContaining("at risk"), expect.stringContaining("at risk")]);
+  });
+
+  it("a replaced write stays replaced while a lagging replica applies it", async () => {
+    const { give, write, play, next, expectAgreement } = await start({ mode: "quorum", leader: "r1" });
+    let before = await expectAgreement(
+      ...[give({ kind: "lag", replicaId: r3, delay: millis(1_000) }), write(1, 149), play(200)],
+      ...[give({ kind: "setMode", mode: "synchronous" }), give({ kind: "crash", replicaId: r2 }), write(1, 99)],
+    );
+    for (let step = 0; step < 8; step++) {
+      const after = await expectAgreement(next);
+      expect(findRevivedWrites(before, after)).toEqual([]);
+      before = after;
+    }
+    expect(before.rows[0]?.text).toBe("c1 wrote €149: replaced by €99");
   });
 
   it("the timeline counts the losses of an outdated replica's election as the headline does", async () => {

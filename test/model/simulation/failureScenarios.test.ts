@@ -49,10 +49,10 @@ describe("a minority", () => {
     c.isolate([r1]);
     c.upsert(r1, "a");
     c.runFor(millis(60));
-    expect(c.receipt("a").outcome).toBe("acknowledged");
+    expect(c.receipt("a").outcome).toBe("atRisk");
     expect(c.replica(r1).store.items.has("a")).toBe(true);
-    // The others elect a leader, whose no-op takes the place on a majority of the disks: the write is lost from then on.
-    c.runUntil(() => c.receipt("a").outcome === "lost", { within: seconds(2) });
+    // The others elect a leader, whose no-op takes the place on a majority of the disks: the write cannot survive.
+    c.runUntil(() => c.lostWrites === 1, { within: seconds(2) });
     c.heal();
     c.runUntil(allCaughtUp, { within: seconds(5) });
     expect(c.receipt("a").outcome).toBe("lost");
@@ -73,7 +73,7 @@ describe("a dead replica", () => {
     expect(c.receipt("a").outcome).toBe("unknown");
     expect(c.replica(r2).store.items.has("a")).toBe(true);
     c.restart(r3);
-    c.runUntil(() => c.receipt("a").outcome === "acknowledged", { within: seconds(2) });
+    c.runUntil(() => c.receipt("a").outcome === "succeededLate", { within: seconds(2) });
     expect(c.invariantsBroken()).toEqual([]);
   });
 

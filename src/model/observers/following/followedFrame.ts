@@ -63,13 +63,15 @@ function findReplacement(context: FrameContext, record: VersionRecord): VersionR
   if (!record.isAcknowledged && !isOnDisk(context, record)) return undefined;
   const keepsSiblings = state.replicas.some(({ disk }) => (disk.leaderlessDisk?.rule ?? "lastWrite") !== "lastWrite");
   const applied = disks.flatMap(({ visibleRecords, copy }) => (copy.isStopped ? [] : visibleRecords));
+  // With a log, a replica that shows the write is only behind.
+  const isStillShown = !hasLeader(state.config.cluster) && applied.includes(record);
   return trace.records
     .filter(
       (laterRecord) => compareRecords(laterRecord, record) > 0 && (!keepsSiblings || hasSeen(laterRecord, record)),
     )
     .filter(
       (laterRecord) =>
-        (laterRecord.isAcknowledged || (applied.includes(laterRecord) && !applied.includes(record))) &&
+        (laterRecord.isAcknowledged || (applied.includes(laterRecord) && !isStillShown)) &&
         findLoss(laterRecord) === undefined,
     )
     .sort(compareRecords)[0];

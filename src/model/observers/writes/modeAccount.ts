@@ -94,11 +94,16 @@ export function recordSentAcknowledgement(
   if (inFlight.size > MAX_ACKNOWLEDGEMENTS_IN_FLIGHT) inFlight.delete(inFlight.keys().next().value ?? requestId);
 }
 
-/** Counts an acknowledgement that a client has received, and returns its mode. */
-export function countAcknowledgement(account: ModeAccount, requestId: RequestId, at: Micros): ReplicationMode {
+/** Counts an acknowledgement that a client has received in time, and returns its mode. */
+export function countAcknowledgement(
+  account: ModeAccount,
+  requestId: RequestId,
+  at: Micros,
+  isLate: boolean,
+): ReplicationMode {
   const mode = account.inFlight.get(requestId) ?? findModeAt(account, at);
   account.inFlight.delete(requestId);
-  getOutcomes(account, mode).acknowledged += 1;
+  if (!isLate) getOutcomes(account, mode).acknowledged += 1;
   return mode;
 }
 

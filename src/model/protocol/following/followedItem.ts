@@ -33,7 +33,10 @@ export interface HeldCopy {
 
 export interface ReplicaCopy extends HeldCopy {
   readonly replicaId: ReplicaId;
-  /** True if a newer write has been acknowledged, and is not lost. A version in a conflict is not stale. */
+  /**
+   * True if a newer write has been acknowledged, and is not lost. A version in a conflict is not marked, because the
+   * mark would answer the headline's question of which version survives.
+   */
   readonly isStale: boolean;
   /** The replica that coordinated the newest applied write; only in a leaderless cluster. */
   readonly writer?: ReplicaId | undefined;

@@ -20,7 +20,7 @@ export const UNMATCHED_FAULT: ModeFault = { name: "unmatched" };
  */
 export interface ModeCounts {
   readonly mode: ReplicationMode;
-  /** Includes the writes that were acknowledged only after their timeout. */
+  /** Late acknowledgements are among the `failures` instead. */
   readonly acknowledged: number;
   readonly failures: FailureCounts;
   /** The faults and repairs behind these counts, oldest first. */

@@ -50,7 +50,7 @@ export function describeGuarantee(name: VerdictName): { readonly guarantee: stri
 
 /** A checker calls a write lost once that is certain. The screen calls it at risk while its leader still serves it. */
 export function rewordViolation(message: string, { lost, atRisk }: LossFigures): string {
-  return lost === 0 && atRisk > 0 ? message.replace(/, is lost\.$/, ", is at risk.") : message;
+  return lost === 0 && atRisk > 0 ? message.replace(/\b(is|are) (?:about to be )?lost\b/g, "$1 at risk") : message;
 }
 
 interface Losses {

@@ -58,7 +58,9 @@ const ITEM_FAULTS: readonly (readonly [label: string, states: readonly ReplicaIt
 export function judgeItems(countOf: (state: ReplicaItemState) => number): AnswerVerdict | undefined {
   for (const [word, states] of ITEM_FAULTS) {
     const total = states.reduce((sum, state) => sum + countOf(state), 0);
-    if (total > 0) return { label: `${total} ${word}`, tone: states.includes("lost") ? "lost" : "warning" };
+    // On the stage, "3 at risk" marks the replica that has those writes.
+    const verb = states.includes("atRisk") ? "lacks " : "";
+    if (total > 0) return { label: `${verb}${total} ${word}`, tone: states.includes("lost") ? "lost" : "warning" };
   }
   return undefined;
 }

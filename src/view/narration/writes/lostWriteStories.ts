@@ -104,7 +104,7 @@ function buildLossTrace(
       ? getHealedPartition(history, state.disconnectedLinks)
       : undefined;
   // While some log still has the lost writes, the stage crosses them out there, and needs no other mark.
-  const hidesLostWrites = holder === undefined || losses.doomed > 0;
+  const hidesLostWrites = holder === undefined || losses.doomed > 0 || state.pendingLosses > 0;
   const lostWrites = hidesLostWrites ? undefined : { from: holder, count: losses.total };
   if (healedGroups === undefined && lostWrites === undefined) return {};
   return {

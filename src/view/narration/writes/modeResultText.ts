@@ -85,7 +85,7 @@ export function describeModeResult({
   isRecorded,
 }: ModeResult): string {
   return [
-    `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")}, and lost ${lost === 0 ? "none" : formatCount(lost)} of them.`,
+    `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")} in time, and lost ${lost === 0 ? "none" : formatCount(lost)}.`,
     atRisk > 0 ? `${isRecorded ? plural(atRisk, "was", "were") : plural(atRisk, "is", "are")} at risk.` : [],
     describeFailures(failures) ?? "No write was unsuccessful.",
     replay === undefined ? [] : `The replay of the faults from before the switch to this mode is ${replay}.`,

@@ -93,10 +93,10 @@ it("agrees with the trace, and adds up to the run's totals, under random partiti
         },
         request: ({ kind, step, requestId }) => {
           if (step === "started") sentIn.set(requestId, run.state.config.cluster.mode);
+          if (kind === "writes" && step === "succeeded") acknowledged.push(answeredIn.get(requestId));
           if (kind === "writes" && ["failed", "unknown", "skipped"].includes(step)) failed.push(sentIn.get(requestId));
         },
         fact: ({ fact }) => {
-          if (fact.kind === "writeAcknowledged") acknowledged.push(answeredIn.get(fact.requestId));
           if (fact.kind === "writeLost") lost.push(answeredIn.get(fact.requestId));
         },
       },

@@ -7,8 +7,9 @@ import type { LeaderlessViewModel, ReplicationProgress } from "./leaderlessViewM
 import type { CardText } from "./replicaCard.ts";
 import { type InlineIcons, repeatPath, type TextSpan } from "./textLine.ts";
 
-function buildStaleSpan(stale: number): TextSpan {
-  return { text: stale === 0 ? "" : `${formatCount(stale)} stale`, className: "warning small" };
+/** The count includes versions that were never acknowledged, so it does not say "stale". */
+function buildLackingSpan(stale: number): TextSpan {
+  return { text: stale === 0 ? "" : `lacks ${formatCount(stale)}`, className: "warning small" };
 }
 
 /** The plain drawing shows only problems and stored hints. */
@@ -23,7 +24,7 @@ export function simpleLeaderlessCardText(
     ...arrangeBacklog(
       isDown ? [{ text: `${name} is down` }] : hintSpans,
       isDown && space.backlogLines === 0 ? "" : lagText,
-      buildStaleSpan(stale),
+      buildLackingSpan(stale),
       space,
     ),
     note: [],
@@ -63,7 +64,7 @@ export function detailedLeaderlessCardText(
       showsHints
         ? { text: formatCount(hints.count), className: "strong muted small", icons: envelope(hue) }
         : { text: isTerse && !isDown ? "" : staleCount > 0 ? model.state : stateText, className: "muted small" },
-      buildStaleSpan(staleCount),
+      buildLackingSpan(staleCount),
     ],
     note: hasNote ? [...hintSpans, { text: note, className: "faint" }] : [],
     row: [...(isFull ? [lag] : []), ...(replication === undefined ? [] : [replicationProgressSpan(replication, hue)])],

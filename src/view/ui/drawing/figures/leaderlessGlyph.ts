@@ -45,7 +45,7 @@ export function createLeaderlessGlyph(parent: Element) {
     const { showsTermWord, nameY } = glyphTextMetrics(sizes.discRadius);
     writeAttribute(name, "y", isMissingItems && showsTermWord ? nameY : 0);
     setVisible(termLabel, !isDown && isMissingItems && showsTermWord);
-    writeText(termLabel, `${formatCount(missingCount)} stale`);
+    writeText(termLabel, `lacks ${formatCount(missingCount)}`);
   };
 
   return { resize, draw };

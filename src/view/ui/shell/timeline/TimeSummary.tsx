@@ -6,7 +6,7 @@ import { machineName, shardName } from "../../../../model/protocol/shards/shards
 import { displayName } from "../../../names/shownNames.ts";
 import { describeTimelineMark } from "../../../narration/shards/shardedEventText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
-import { selectTimelineMarks } from "../../../store/timeline/timelineMarks.ts";
+import { selectEventsAtRisk, selectTimelineMarks } from "../../../store/timeline/timelineMarks.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { useViewState } from "../../shared/hooks/appContext.ts";
@@ -43,6 +43,7 @@ export function TimeSummary() {
   const leaderships = useViewState((state) => state.lanes.leaderships);
   const allShards = useViewState((state) => state.allShards);
   const { hasTerms } = useViewState(axisKindOf);
+  const eventsAtRisk = useViewState(selectEventsAtRisk);
   const marks = useViewState(selectTimelineMarks);
   return (
     <div className="sr-only">
@@ -84,7 +85,7 @@ export function TimeSummary() {
           {marks.slice(-MAX_ROWS).map((mark) => (
             <tr key={mark.event.sequence}>
               <td>{formatClock(mark.at)}</td>
-              <td>{describeTimelineMark(mark, { leaderships, hasController })}</td>
+              <td>{describeTimelineMark(mark, { leaderships, hasController, eventsAtRisk })}</td>
             </tr>
           ))}
         </tbody>

@@ -67,7 +67,7 @@ export function DotHandle({ dot, dots, width, state, label, valueText, onMove }:
     >
       {bar.operation.endedAt === undefined ? (
         <span className="history-never muted" style={{ left: `${toPercent(bar.right + NEVER_OFFSET_EM)}%` }}>
-          never took effect
+          never took effect?
         </span>
       ) : null}
       <span

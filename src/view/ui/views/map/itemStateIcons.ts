@@ -15,7 +15,7 @@ export const ITEM_STATE_LABELS: Readonly<Record<ReplicaItemState, string>> = {
   unconfirmedDelete: "unacknowledged delete",
   unconfirmed: "unacknowledged",
   unsearchable: "not yet searchable",
-  onItsWay: "in flight",
+  onItsWay: "not yet applied",
   outdated: "stale",
   missing: "missing",
   ghost: "deleted",

@@ -9,12 +9,12 @@ const STATE_PHRASES: Readonly<Record<Exclude<ReplicaItemState, "held">, (name: s
   absent: (name) => `is not on ${name}`,
   missing: (name) => `has not reached ${name} yet`,
   unsearchable: (name) => `awaits a refresh on ${name}`,
-  onItsWay: (name) => `is on its way to ${name}`,
+  onItsWay: (name) => `has yet to be applied on ${name}`,
   outdated: (name) => `is stale on ${name}`,
   ghost: (name) => `was deleted but is still on ${name}`,
   unconfirmed: (name) => `is on ${name} but not yet acknowledged`,
   unconfirmedDelete: (name) => `is deleted on ${name}, but the delete is not yet acknowledged`,
-  atRisk: (name) => `has a write at risk, which is not on ${name}`,
+  atRisk: (name) => `has a write at risk, which ${name} never got`,
   lost: (name) => `was lost on ${name}`,
 };
 
@@ -43,5 +43,5 @@ export function describeReplicaGaps(
   { replicaId, alive }: { readonly replicaId: Exclude<MapReplicaFilter, "all">; readonly alive: boolean },
 ): string {
   if (!alive) return "no map";
-  return judgeItems((itemState) => model.countOf(replicaId, itemState))?.label ?? "up to date";
+  return judgeItems((itemState) => model.countOf(replicaId, itemState))?.label ?? "none stale";
 }

@@ -305,7 +305,7 @@ describe("the map", () => {
     const { emit } = await mapped();
     expect(screen.getByRole("img", { name: "Map of r2: 1 held, 1 stale, 1 missing, 1 deleted" })).toBeInTheDocument();
     expect(screen.getByRole("button", { name: "r2’s map: 3 stale" })).toBeVisible();
-    expect(screen.getByRole("button", { name: "r1’s map: up to date" })).toBeVisible();
+    expect(screen.getByRole("button", { name: "r1’s map: none stale" })).toBeVisible();
     expect(screen.queryByRole("img", { name: "Partition" })).toBeNull();
     await emit({ groups: [[r1], [r2, r3]], disconnectedLinks: cutsBetween([[r1], [r2, r3]]) });
     expect(screen.getByRole("img", { name: "Partition" })).toBeVisible();

@@ -214,11 +214,11 @@ describe("a hovered item", () => {
     expect([0, 1, 2].map((position) => describeItemState(model, "all", position))).toEqual([
       "",
       "has not reached r2 yet",
-      "is on its way to r2",
+      "has yet to be applied on r2",
     ]);
     expect([0, 1, 2].map((position) => describeItemState(model, r1, position))).toEqual(["", "", ""]);
     expect([r1, r2].map((replicaId) => describeReplicaGaps(model, { replicaId, alive: true }))).toEqual([
-      "up to date",
+      "none stale",
       "2 stale",
     ]);
     expect(describeReplicaGaps(model, { replicaId: r2, alive: false })).toBe("no map");
