@@ -1,7 +1,7 @@
 // The settings that decide an outcome are on the stage, and Next step keeps following a product in the inspector.
 import { seconds } from "../../src/base/units.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { createPausedLink, headline, openLink, openPanel, openPaused } from "./appDriver.ts";
+import { chooseView, createPausedLink, headline, openLink, openPanel, openPaused } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -21,6 +21,29 @@ test("a disabled rule and a read policy each have a label that opens the setting
   await rule.click();
   await expect(page.getByLabel("vote only for up-to-date logs", { exact: true })).toBeFocused();
 });
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 780 },
+])
+  for (const name of ["Shards and machines", "Message diagram"])
+    test(`the labels are above “${name}” at ${viewport.width} px`, async ({ page }) => {
+      await page.setViewportSize(viewport);
+      const cluster = { readPolicy: "session", rules: { logUpToDateCheck: false } };
+      const shards = name === "Message diagram" ? undefined : { count: 3, machines: 4 };
+      await openLink(page, createPausedLink(compileInputs({ cluster, ...(shards && { shards }) }), seconds(2)));
+      if (shards === undefined) await chooseView(page, name);
+      if (shards === undefined && viewport.width > 390)
+        await page.getByRole("button", { name: "Show only the diagram" }).click();
+      const view = page.getByRole("region", { name, exact: true });
+      await expect(view).toBeVisible();
+      for (const label of [/^Rule off/, /^Read policy: session/]) {
+        const button = page.getByRole("button", { name: label });
+        await expect(button).toBeInViewport({ ratio: 1 });
+        const { y = 0, height = 0 } = (await button.boundingBox()) ?? {};
+        expect((await view.boundingBox())?.y).toBeGreaterThanOrEqual(y + height);
+      }
+    });
 
 test("Commands offers the read policy for “read your writes”", async ({ page }) => {
   await openPaused(page);

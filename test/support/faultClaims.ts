@@ -206,6 +206,10 @@ const MACHINE_CLAIMS: readonly NarrationClaim[] = [
   [/^Only the writes that it coordinates are on time$/, (t) => t.unled],
   about(/^A read that asks only r\d can be stale$/, (t, id) => lags(t, id) && t.config.readQuorum === 1),
   [/^A read asks (\d) replicas, which can hide that$/, (t, [, count]) => t.config.readQuorum === Number(count)],
+  [
+    /^To reach its write quorum, every other coordinator must wait for a lagging replica$/,
+    (t) => t.unled && t.config.writeQuorum > 1,
+  ],
   [/^What if a read asks only one$/, (t) => t.config.readQuorum > 1],
   about(
     /^r\d's disk confirms writes before they are safe$|^Clients cannot notice that while r\d keeps running$|^What if r\d crashes now$/,

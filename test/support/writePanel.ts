@@ -1,4 +1,5 @@
 // Fixtures for the Write panel: a followed item and operations on it.
+import { DEFAULT_CLUSTER } from "../../src/model/protocol/config/defaults.ts";
 import type {
   FollowedItem,
   ItemRead,
@@ -37,7 +38,8 @@ export function anItemWrite(parts: Partial<ItemWrite> = {}): ItemWrite {
 }
 
 export function anItemRead(parts: Partial<ItemRead> = {}): ItemRead {
-  return { ...REQUEST, kind: "read", outcome: "answered", versions: [aPrice(199)], missed: undefined, ...parts };
+  const answer = { outcome: "answered", versions: [aPrice(199)], missed: undefined } as const;
+  return { ...REQUEST, kind: "read", policy: DEFAULT_CLUSTER, ...answer, ...parts };
 }
 
 export function anUnwrittenItem(

@@ -3,6 +3,7 @@
  */
 
 import type { Address, ReplicaId } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
 import { hasController } from "../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, Region } from "../../model/protocol/config/config.ts";
 import {
@@ -17,6 +18,11 @@ import {
   keepsWritesOnFailover,
 } from "../../model/protocol/replication/quorumSizes.ts";
 import type { ClientSummary, ReplicaSummary, RunState } from "./runState.ts";
+
+/** How late a replica applies writes. Undefined unless it lags behind, which a leader never does. */
+export function findApplyDelay({ role, conditions }: Pick<ReplicaSummary, "role" | "conditions">): Micros | undefined {
+  return role === "leader" ? undefined : conditions.applyDelay;
+}
 
 /** Live replicas that believe they lead, the highest term first. */
 export function findLeaders(replicas: readonly ReplicaSummary[]): readonly ReplicaSummary[] {

@@ -74,9 +74,11 @@ function beginOperation(
   const isBackground = !isChosen && (firstAttempt?.isBackground ?? readIndex < 0);
   const acknowledged = trace.records.filter(({ isAcknowledged, loss }) => isAcknowledged && loss !== "discarded");
   const isCoordinated = !hasLeader(cluster.config.cluster);
+  const { readPolicy, stalenessBound, readQuorum } = cluster.config.cluster;
+  const policy = { readPolicy, stalenessBound, readQuorum };
   const own = findNewest(acknowledged.filter((record) => isWrittenBy(clientId, record)));
   return addOperation(trace, {
-    operation: { ...commonFields, kind: "read", versions: [], missed: undefined, isBackground, isCoordinated },
+    operation: { ...commonFields, kind: "read", versions: [], missed: undefined, isBackground, isCoordinated, policy },
     expected: { truth: latestAcknowledged(monitorOf(cluster).truth, trace.id), own },
   });
 }

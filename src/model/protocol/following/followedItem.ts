@@ -1,6 +1,7 @@
 /** One item that the user follows through the cluster: its copies, its messages and the clients' operations on it. */
 
 import type { Address, ClientId, ReplicaId } from "../../../base/ids.ts";
+import type { ClusterConfig } from "../config/config.ts";
 import type { ClusterEvent } from "../events/events.ts";
 import type { Item, ItemPayload } from "../item.ts";
 import type { ClientAnswer } from "../network/messages.ts";
@@ -94,6 +95,8 @@ export interface ItemRead extends ClientOperation {
   readonly missed: { readonly version: ItemVersion; readonly isOwn: boolean } | undefined;
   /** True if the replica that answers also asks others, as in a leaderless cluster. */
   readonly isCoordinated?: boolean;
+  /** The settings when the read began. */
+  readonly policy: Pick<ClusterConfig, "readPolicy" | "stalenessBound" | "readQuorum">;
   /** The replicas that the client has asked, in order. */
   readonly asked?: readonly ReplicaId[];
   /** The replicas that read repair has updated since. */

@@ -29,7 +29,7 @@ import type { StageLayout } from "../stage/stageLayout.ts";
 import type { StageSize } from "../stage/stageSizes.ts";
 
 /** The box encloses the label and its arrow. */
-export interface LabelSlot extends Box {
+interface LabelSlot extends Box {
   /** The centre of the label without its arrow. */
   readonly centre: Point;
   /** Where the arrow begins. `heading` is its direction, as a unit vector. */
@@ -93,22 +93,27 @@ export function findLabelTrack(
 ): LabelTrack {
   const target = movePoint(path.b, headingOnPath(path, 1), AIM_DEPTH_PX);
   const [ownLink, otherLinks] = [flattenPath(path), listOtherLinks(layout, path)];
-  const createSlot: LabelTrack["createSlot"] = (fraction, offset) => {
+  const placeLabel = (fraction: number, offset: number): Omit<LabelSlot, "tether"> => {
     const { x, y } = headingOnPath(path, fraction);
     const centre = movePoint(pointOnPath(path, fraction), { x: -y, y: x }, offset);
     const [label, heading] = [boxCentredAt(centre, size), direction(centre, target)];
     const arrowBase = rayToEdge(centre, heading, label);
     const box = boundsOf([...cornersOf(label), movePoint(arrowBase, heading, ARROW_LENGTH)]);
-    const anchor = pointOnPath(path, clampBetween(0.25, fraction, 0.75));
-    const tether = belongsToLink(label, ownLink, otherLinks) ? undefined : { a: edgeTowards(label, anchor), b: anchor };
-    return { ...box, centre, arrowBase, heading, tether, fraction, offset };
+    return { ...box, centre, arrowBase, heading, fraction, offset };
   };
+  const addTether = (slot: Omit<LabelSlot, "tether">): LabelSlot => {
+    const label = boxCentredAt(slot.centre, size);
+    const anchor = pointOnPath(path, clampBetween(0.25, slot.fraction, 0.75));
+    const tether = belongsToLink(label, ownLink, otherLinks) ? undefined : { a: edgeTowards(label, anchor), b: anchor };
+    return { ...slot, tether };
+  };
+  const createSlot: LabelTrack["createSlot"] = (fraction, offset) => addTether(placeLabel(fraction, offset));
   const length = Math.max(1, linkPathLength(path));
   const listSlots = (from: number, to: number): readonly LabelSlot[] => {
     const steps = Math.max(1, Math.ceil(((to - from) * length) / SLOT_SPACING_PX));
     const shares = Array.from({ length: steps + 1 }, (_, step) => from + ((to - from) * step) / steps);
-    const slots = OFFSETS.flatMap((offset) => shares.map((fraction) => createSlot(fraction, offset)));
-    return slots.filter((slot) => isBoxFree(slot, obstacles));
+    const slots = OFFSETS.flatMap((offset) => shares.map((fraction) => placeLabel(fraction, offset)));
+    return slots.filter((slot) => isBoxFree(slot, obstacles)).map(addTether);
   };
   const overhangFraction = MAX_OVERHANG_PX / length;
   const slots = [...listSlots(0, end), ...listSlots(-overhangFraction, 0), ...listSlots(end, end + overhangFraction)];

@@ -14,8 +14,14 @@ import { formatAddress, formatList, formatNames } from "../../store/format.ts";
 import { referBackToStatement } from "../controller/controllerClaimText.ts";
 import { formatItem, formatItemName, getWrittenName } from "../itemNames.ts";
 import { formatChronologicalExplanation, isChronologicalExplanation } from "./chronologicalExplanation.ts";
-import { describeClaim, describeLostMessages, toMidSentence } from "./claimText.ts";
-import { describeInSyncChange, describeWriteVersion, type NarrationContext } from "./eventText.ts";
+import {
+  describeClaim,
+  describeCommitted,
+  describeLostMessages,
+  describeUnapplied,
+  toMidSentence,
+} from "./claimText.ts";
+import { describeInSyncChange, type NarrationContext } from "./eventText.ts";
 
 const MAX_FOLLOW_UP_CLAUSES = 6;
 
@@ -88,27 +94,6 @@ function eventClause(event: ClusterEvent, { names: items, parent }: ClauseContex
   }
 }
 
-function unappliedClause({ actor, version, id, state }: Extract<Claim, { kind: "unapplied" }>, items: Names): string {
-  const write = id === "" ? describeWriteVersion(version) : `the write of ${items(id)}`;
-  switch (state) {
-    case "down":
-      return `${displayName(actor)} does not have ${write}`;
-    case "absent":
-      return `${displayName(actor)} does not have ${write} in its log`;
-    case "unsearchable":
-      return `${displayName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
-    case "delayed":
-      return `${displayName(actor)} has ${write} in its log but has not applied it`;
-    case "uncommitted":
-      return `${displayName(actor)} has ${write} in its log but does not know that it is committed`;
-  }
-}
-
-function committedClause({ actor, index, storedOn }: Extract<Claim, { kind: "committed" }>): string {
-  if (storedOn.length === 0) return `${displayName(actor)} learned that everything up to entry ${index} is committed`;
-  return storedOn.length === 1 ? `${displayName(actor)} needed no other replica` : `${formatNames(storedOn)} had it`;
-}
-
 /** A clause about hearing nothing or not winning. Its subject is "it" if the last clause had the same subject. */
 function silenceClause(
   claim: Extract<Claim, { kind: "silence" | "failedElections" }>,
@@ -138,9 +123,9 @@ function clause(reason: Reason, clauseContext: ClauseContext): string {
     case "failedElections":
       return silenceClause(claim, clauseContext);
     case "unapplied":
-      return unappliedClause(claim, clauseContext.names);
+      return describeUnapplied(claim, clauseContext.names, true);
     case "committed":
-      return committedClause(claim);
+      return describeCommitted(claim, true);
     case "asked":
       return requestClause(claim, clauseContext);
     default:

@@ -78,23 +78,26 @@ function describeCopiesLost({ from, to }: Extract<Claim, { kind: "copiesLost" }>
   return `the ${noun} from ${formatAddress(from)} to ${formatNames(to)} ${wasOrWere} lost`;
 }
 
-function describeUnapplied(
+/** `isClause` leaves out the details that would interrupt a longer sentence. */
+export function describeUnapplied(
   { actor, version, id, state }: Extract<Claim, { kind: "unapplied" }>,
-  context: NarrationContext,
+  nameItem: (id: string) => string,
+  isClause = false,
 ): string {
   const entry = describeWriteVersion(version);
-  const write = id === "" ? entry : `the write of ${formatItem(id, context)}`;
+  const write = id === "" ? entry : `the write of ${nameItem(id)}`;
   switch (state) {
     case "down":
-      return `${displayName(actor)} does not have ${write}: it is down`;
+      return `${displayName(actor)} does not have ${write}${isClause ? "" : ": it is down"}`;
     case "absent":
+      if (isClause) return `${displayName(actor)} does not have ${write} in its log`;
       return `${displayName(actor)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
     case "unsearchable":
       return `${displayName(actor)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "delayed":
       return `${displayName(actor)} has ${write} in its log, but has not applied it`;
     case "uncommitted":
-      return `${displayName(actor)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
+      return `${displayName(actor)} has ${write} in its log${isClause || id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
   }
 }
 
@@ -109,10 +112,12 @@ function describeFailedElections({ actor, from, to }: Extract<Claim, { kind: "fa
     : `${displayName(actor)} won none of its elections from term ${from} to term ${to}`;
 }
 
-function describeCommitted({ actor, index, storedOn }: Extract<Claim, { kind: "committed" }>): string {
+export function describeCommitted(claim: Extract<Claim, { kind: "committed" }>, isClause = false): string {
+  const { actor, index, storedOn } = claim;
   if (storedOn.length === 0) return `${displayName(actor)} learned that everything up to entry ${index} is committed`;
-  const holdersText = storedOn.length === 1 ? "it needed no other replica" : `${formatNames(storedOn)} had it`;
-  return `${displayName(actor)} committed up to entry ${index}: ${holdersText}`;
+  const subject = isClause ? displayName(actor) : "it";
+  const holdersText = storedOn.length === 1 ? `${subject} needed no other replica` : `${formatNames(storedOn)} had it`;
+  return isClause ? holdersText : `${displayName(actor)} committed up to entry ${index}: ${holdersText}`;
 }
 
 function describeClientRequest(
@@ -152,7 +157,7 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
     case "asked":
       return describeClientRequest(claim, context);
     case "unapplied":
-      return describeUnapplied(claim, context);
+      return describeUnapplied(claim, (id) => formatItem(id, context));
     case "underWay":
       return `the ${describeTracedMessage(claim.message)} was still in flight`;
     case "neverSent":

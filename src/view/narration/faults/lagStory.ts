@@ -1,8 +1,10 @@
 /** The story of a replica that the user has made lag behind. */
 
 import { formatDuration } from "../../../base/formatTime.ts";
-import { nameOf } from "../../../base/ids.ts";
+import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { ZERO } from "../../../base/units.ts";
+import { meetsQuorum } from "../../../model/protocol/replication/quorumRules.ts";
+import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
@@ -32,6 +34,11 @@ export function narrateLag({ health, config }: StoryContext, leader?: ReplicaSum
     return { ...story, reason: "It stores and confirms them without delay, but its reads see only applied writes." };
   const exception = "Only the writes that it coordinates are on time.";
   const { writeQuorum, readQuorum } = config;
+  const onTimeIds = listReplicaIds(health.liveReplicas.filter((other) => !laggingReplicas.includes(other)));
+  const coordinatorIds = listReplicaIds(health.liveReplicas).filter((id) => id !== replicaId);
+  const mustWait = (id: ReplicaId): boolean => !meetsQuorum(health.rules.writeQuorum(id, []), [id, ...onTimeIds]);
+  if (coordinatorIds.length > 0 && coordinatorIds.every(mustWait))
+    return { ...story, reason: "To reach its write quorum, every other coordinator must wait for a lagging replica." };
   if (readQuorum === 1) return { ...story, reason: `A read that asks only ${name} can be stale. ${exception}` };
   return {
     ...story,

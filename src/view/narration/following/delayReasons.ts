@@ -1,11 +1,10 @@
 /** Names what holds up the followed item: a replica's fault, the read policy, or the last copies of a write. */
 
 import { formatDuration } from "../../../base/formatTime.ts";
-import { type Address, isClient, type ReplicaId } from "../../../base/ids.ts";
-import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import { type Address, isReplica, type ReplicaId } from "../../../base/ids.ts";
 import type { ItemRead, ItemVersion } from "../../../model/protocol/following/followedItem.ts";
 import { displayName } from "../../names/shownNames.ts";
-import { isConnected } from "../../store/clusterSelectors.ts";
+import { findApplyDelay, isConnected } from "../../store/clusterSelectors.ts";
 import { isVotingMember } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { countRequiredAcks } from "../clusterHealth.ts";
@@ -22,17 +21,15 @@ import {
   narrateRead,
 } from "./captionPhrases.ts";
 
-function describeFault(
-  { health }: CaptionContext,
-  replica: ReplicaSummary,
-  sources: readonly Address[],
-): string | undefined {
-  const { alive, conditions, replicaId } = replica;
+export function describeFault(context: CaptionContext, id: ReplicaId, sources: readonly Address[]): string | undefined {
+  const replica = findReplica(context, id);
+  if (replica === undefined) return undefined;
+  const [{ alive, conditions }, { disconnectedLinks }] = [replica, context.health.inputs];
   if (!alive) return "down";
   if (conditions.paused) return "paused";
-  if (sources.length > 0 && sources.every((source) => !isConnected(health.inputs.disconnectedLinks, source, replicaId)))
+  if (sources.length > 0 && sources.every((source) => !isConnected(disconnectedLinks, source, id)))
     return `cut off from ${nameReplicas(sources)}`;
-  if (conditions.refusesWrites && !sources.some(isClient)) return "refusing writes";
+  if (conditions.refusesWrites && sources.some(isReplica)) return "refusing writes";
   return conditions.slowFactor > 1 ? "slow" : undefined;
 }
 
@@ -43,38 +40,37 @@ export function describeFaults(
   sources: readonly Address[],
 ): readonly string[] {
   const idsByFault = new Map<string, readonly ReplicaId[]>();
-  for (const replica of context.replicas) {
-    const fault = targetIds.includes(replica.replicaId) ? describeFault(context, replica, sources) : undefined;
-    if (fault !== undefined) idsByFault.set(fault, [...(idsByFault.get(fault) ?? []), replica.replicaId]);
+  for (const id of targetIds) {
+    const fault = describeFault(context, id, sources);
+    if (fault !== undefined) idsByFault.set(fault, [...(idsByFault.get(fault) ?? []), id]);
   }
   return [...idsByFault].map(([fault, ids]) => `${nameReplicas(ids)} ${isOrAre(ids)} ${fault}.`);
 }
 
-/** Undefined unless the replica runs and lags behind. A leader never does. */
+/** Undefined unless the replica runs and lags behind. */
 export function describeLag(context: CaptionContext, id: Address | undefined): string | undefined {
   const replica = findReplica(context, id);
-  const delay = replica?.alive && replica.role !== "leader" ? replica.conditions.applyDelay : undefined;
+  const delay = replica?.alive ? findApplyDelay(replica) : undefined;
   return replica && delay && `${displayName(replica.replicaId)} lags ${formatDuration(delay)} behind.`;
 }
 
-/** What the read policy makes a replica wait for before it answers `client`; undefined if nothing. */
-export function describePolicyWait(context: CaptionContext, id: Address, client: Address): string | undefined {
-  const { config } = context.health;
-  const [name, clientName] = [displayName(id), displayName(client)];
-  if (!hasLeader(config)) return undefined;
-  switch (config.readPolicy) {
+/** What the policy of a read makes the replica `id` wait for before it answers; undefined if nothing. */
+export function describePolicyWait({ clientId, isCoordinated, policy }: ItemRead, id: Address): string | undefined {
+  const [name, clientName] = [displayName(id), displayName(clientId)];
+  if (isCoordinated) return undefined;
+  switch (policy.readPolicy) {
     case "session":
       return `The session policy makes ${name} wait until it has ${clientName}'s own writes.`;
     case "monotonic":
       return `The monotonic policy makes ${name} wait until it has all that ${clientName} has read.`;
     case "bounded":
-      return `Bounded staleness makes ${name} wait until its data is at most ${formatDuration(config.stalenessBound)} old.`;
+      return `Bounded staleness makes ${name} wait until its data is at most ${formatDuration(policy.stalenessBound)} old.`;
     case "linearizable":
       return "A linearizable read waits until the leader has confirmed that it still leads.";
     case "leader":
       return "Under this read policy, only the leader answers.";
     case "quorum":
-      return `A quorum read waits for ${config.readQuorum} of the replicas.`;
+      return `A quorum read waits for ${policy.readQuorum} of the replicas.`;
     case "any":
       return undefined;
   }
@@ -83,11 +79,11 @@ export function describePolicyWait(context: CaptionContext, id: Address, client:
 /** Why the replica `id` has not answered a read: its fault, or else the read policy. */
 export function explainSilence(
   context: CaptionContext,
-  { clientId }: ItemRead,
+  read: ItemRead,
   id: ReplicaId,
 ): readonly (string | undefined)[] {
-  const faults = describeFaults(context, [id], [clientId]);
-  return faults.length > 0 ? faults : [describePolicyWait(context, id, clientId)];
+  const faults = describeFaults(context, [id], [read.clientId]);
+  return faults.length > 0 ? faults : [describePolicyWait(read, id)];
 }
 
 /** For a read that has ended. Adds why the first replica did not answer, or that the answering replica lags. */

@@ -19,7 +19,7 @@ import {
   nameReplicas,
 } from "./captionPhrases.ts";
 import { describeObstacles, describeRefusal } from "./clientCaptions.ts";
-import { describeAwaitedCopies, describeLag, describePolicyWait } from "./delayReasons.ts";
+import { describeAwaitedCopies, describeFault, describeLag, describePolicyWait } from "./delayReasons.ts";
 import { narrateWrite } from "./statusCaptions.ts";
 import { formatAnswer, nameVersion } from "./versionText.ts";
 
@@ -109,6 +109,7 @@ const narrateFirstStore: Narrator = ({ context, name, replicaId, isLeader, store
       : `${actionText} and sends it to ${nameReceivers(replicationMessages)}.`,
     describeQuorum(context, replicaId),
     ...describeObstacles(replicationMessages),
+    ...replicationMessages.map(({ to }) => !isLeader && describeLag(context, to)),
   );
 };
 
@@ -128,13 +129,14 @@ const narrateLeaderlessWrite: Narrator = (scene) => {
       findWrite(context.item, previousVersion)?.wasConcurrent);
   const loser = isConflict && `Last write wins discards ${nameNewest(before.applied)}, whose timestamp is earlier.`;
   const repair = received && REPAIRS[received.role === "answer" ? "repair" : received.role];
+  const endings = [describeLag(context, scene.replicaId), describeEnding(scene)];
   if (repair !== undefined)
-    return createCaption(`${repair.name} gives ${name} ${value}.`, loser || repair.reason, describeEnding(scene));
+    return createCaption(`${repair.name} gives ${name} ${value}.`, loser || repair.reason, ...endings);
   const replies = listSent("stored");
   return createCaption(
     `${name} has stored ${value}${replies.length > 0 ? `, and tells ${nameReceivers(replies)}` : ""}.`,
     loser || "Without a leader there is no commit, so the write is visible at once.",
-    describeEnding(scene),
+    ...endings,
   );
 };
 
@@ -175,10 +177,13 @@ const narrateLogChange: Narrator = (scene) => {
 const narrateHints: Narrator = ({ context, name, before, after, received }) => {
   const rounds = describeHintRounds(context.health.config);
   const added = after.hints.slice(before.hints.length);
+  const targetIds = added.map(({ to }) => to);
   if (added.length > 0)
     return createCaption(
-      `${name} keeps ${nameNewest(added.map(({ version }) => version))} as a hint for ${nameReplicas(added.map(({ to }) => to))}.`,
-      `No confirmation came in time. ${rounds ?? "A hint is delivered once its replica answers again."}`,
+      `${name} keeps ${nameNewest(added.map(({ version }) => version))} as a hint for ${nameReplicas(targetIds)}.`,
+      "No confirmation came in time.",
+      ...targetIds.map((id) => describeLag(context, id)),
+      rounds ?? "A hint is delivered once its replica answers again.",
     );
   if (after.hints.length === before.hints.length) return undefined;
   return createCaption(
@@ -287,9 +292,10 @@ function explainNoChange({ context, replicaId, rejection, after }: Scene, { role
   return `It still holds ${nameNewest(after.applied)}.`;
 }
 
-function explainHeldRead({ context, replicaId, name }: Scene, { from }: ItemMessage): string {
+function explainHeldRead({ context, replicaId, name }: Scene, { from, requestId }: ItemMessage): string {
   if (findReplica(context, replicaId)?.isQuarantined) return `${name} answers no reads, because its log is corrupt.`;
-  const policyWait = isClient(from) ? describePolicyWait(context, replicaId, from) : undefined;
+  const read = context.item.operations.find((operation) => operation.requestId === requestId);
+  const policyWait = isClient(from) && read?.kind === "read" ? describePolicyWait(read, replicaId) : undefined;
   return policyWait ?? `${name} answers once it has stored and applied all that the read must see.`;
 }
 
@@ -306,8 +312,7 @@ function narrateArrival(scene: Scene): Story {
   const { role, versions } = received;
   const [from, value] = [displayName(received.from), nameNewest(versions)];
   if (isQueued && sent.length === 0) {
-    const { paused, slowFactor = 1 } = findReplica(context, replicaId)?.conditions ?? {};
-    const state = paused ? "paused" : slowFactor > 1 ? "slow" : "busy";
+    const state = describeFault(context, replicaId, []) ?? "busy";
     return createCaption(`A message from ${from} reaches ${name}.`, `${name} is ${state}, so any reply has to wait.`);
   }
   const lagText = describeLag(context, replicaId);

@@ -32,10 +32,6 @@ function describeMissingLeader({ health }: CaptionContext): string | false {
   return hasLeader(health.config) && health.leaders.length === 0 && "There is no leader.";
 }
 
-function listReplicasWithoutWrite({ item }: CaptionContext, holders: readonly ReplicaId[]): readonly ReplicaId[] {
-  return item.copies.map(({ replicaId }) => replicaId).filter((id) => !holders.includes(id));
-}
-
 function narrateWaiting(context: CaptionContext, operation: FollowedOperation): Story {
   const { clientId, replicaId } = operation;
   const targetIds = replicaId === undefined ? [] : [replicaId];
@@ -46,15 +42,17 @@ function narrateWaiting(context: CaptionContext, operation: FollowedOperation): 
       `${client} waits for the answer to its read.`,
       ...obstacleTexts,
       targetIds.length > 0 ? `It has asked ${nameReplicas(targetIds)}.` : "It is looking for the leader.",
-      replicaId && !obstacleTexts.some(Boolean) && describePolicyWait(context, replicaId, clientId),
+      replicaId && !obstacleTexts.some(Boolean) && describePolicyWait(operation, replicaId),
     );
+  const lackingIds = context.item.copies.map((copy) => copy.replicaId).filter((id) => !operation.holders.includes(id));
   const isAccepted = replicaId !== undefined && operation.holders.includes(replicaId) && !obstacleTexts.some(Boolean);
   return createCaption(
     `${client} waits for ${nameVersion(operation.version)} to be acknowledged.`,
     ...(isAccepted
       ? [
           describeAwaitedCopies(context, replicaId, operation.version) ?? describeQuorum(context, replicaId),
-          ...describeFaults(context, listReplicasWithoutWrite(context, operation.holders), targetIds),
+          ...describeFaults(context, lackingIds, targetIds),
+          ...lackingIds.map((id) => !hasLeader(context.health.config) && describeLag(context, id)),
         ]
       : obstacleTexts),
     describeHolders(context.item, operation),

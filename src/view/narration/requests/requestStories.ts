@@ -5,6 +5,7 @@ import { addTime } from "../../../base/units.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config/config.ts";
 import type { MissedWrite } from "../../../model/protocol/requests/clientFrame.ts";
 import type { UserSearchHit } from "../../../model/protocol/requests/receipt.ts";
+import { findApplyDelay } from "../../store/clusterSelectors.ts";
 import { getElectionCandidate } from "../../store/events/electionEvents.ts";
 import { getEventImportance } from "../events/eventText.ts";
 import { createCommandButton, createLeaderlessButton, suggestExplainingLoss } from "../storyButtons.ts";
@@ -89,10 +90,7 @@ export function narrateMissedOwnWrite({ state, config, history, run }: StoryCont
     ? `${clientName} still ${findsOrFound} what it deleted.`
     : `${clientName} ${cannotOrCouldNot} find its own write.`;
   const { answeredBy, wasReplicaBehind, wasOutstamped, isUnsearchable } = client.missedWrite;
-  const lags = state.replicas.some(
-    ({ replicaId, role, conditions }) =>
-      replicaId === answeredBy && role !== "leader" && conditions.applyDelay !== undefined,
-  );
+  const lags = state.replicas.some((replica) => replica.replicaId === answeredBy && findApplyDelay(replica));
   const isDueToLag = lags && lossEvent === undefined && wasReplicaBehind && !wasOutstamped && !isUnsearchable;
   const explanation = {
     ...MISSED_WRITE_EXPLAINERS[kindOfCluster(config)](client.missedWrite, config),

@@ -4,7 +4,7 @@ import { type ClientId, nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { electsLeader, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../../model/protocol/config/config.ts";
 import type { ReplicaLag } from "../../../model/protocol/search/searchComparison.ts";
-import { isConnected } from "../../store/clusterSelectors.ts";
+import { findApplyDelay, isConnected } from "../../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { FIXED_BY_CATCH_UP, type MarkedResults } from "../../store/search/markedResults.ts";
 import type { SearchMark } from "../../store/search/searchTable.ts";
@@ -100,7 +100,7 @@ function describeMissingWrites(context: StoryContext, replica: ReplicaSummary, l
   const lagText = formatWriteCount(lag.entries);
   if (!receivesWrites(context, replica)) return `${replicaName} is missing ${lagText}.`;
   if (!isResponsive(replica)) return `Paused ${replicaName} lacks ${lagText}.`;
-  if (replica.conditions.applyDelay !== undefined) return `Lagging ${replicaName} lacks ${lagText}.`;
+  if (findApplyDelay(replica)) return `Lagging ${replicaName} lacks ${lagText}.`;
   if (isSlow(replica)) return `Slow ${replicaName} lacks ${lagText}.`;
   return PROPAGATION[kindOfCluster(context.config)].describePending(replicaName, lag);
 }

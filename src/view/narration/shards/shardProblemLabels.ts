@@ -4,6 +4,7 @@ import { slotOf } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { findControllerObstacle } from "../../../model/protocol/shards/healing.ts";
+import { findApplyDelay } from "../../store/clusterSelectors.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import {
@@ -64,8 +65,8 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
   return `${maxAcks} of ${voterCount}${maxAcks === liveReplicas.length ? " up" : ""}`;
 }
 
-function labelLag({ alive, role, conditions }: ReplicaSummary): string | undefined {
-  return alive && role !== "leader" && conditions.applyDelay !== undefined ? "lags" : undefined;
+function labelLag(replica: ReplicaSummary): string | undefined {
+  return replica.alive && findApplyDelay(replica) ? "lags" : undefined;
 }
 
 function labelReplicaProblem(health: ClusterHealth, replica: ReplicaSummary): string | undefined {

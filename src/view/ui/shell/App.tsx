@@ -148,14 +148,13 @@ function MainView() {
   if (view === "rules") return <RulesPicture />;
   if (view === "compare") return <CompareView />;
   if (view === "drill") return <DrillView />;
-  if (isOfShards) return <ShardGrid />;
-  if (isOfMessages && view === "stage") return <MessageDiagram />;
+  if (isOfMessages && !isOfShards && view === "stage") return <MessageDiagram />;
   const hasStage = view === "stage" || (view === "both" && !isNarrow);
   return (
     <>
-      {hasStage ? <SettingBadges /> : null}
-      {hasStage ? <Stage /> : null}
-      {view === "stage" ? null : <Spacetime isNarrow={isNarrow} />}
+      <SettingBadges />
+      {isOfShards ? <ShardGrid /> : hasStage ? <Stage /> : null}
+      {isOfShards || view === "stage" ? null : <Spacetime isNarrow={isNarrow} />}
     </>
   );
 }

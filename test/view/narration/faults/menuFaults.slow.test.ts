@@ -126,3 +126,16 @@ it.each(["quorum", "leaderless"] as const)("in %s mode, a lag is why a client mi
   const reasons = Array.from({ length: 60 }, () => page.storyAfter(millis(500)).reason);
   expect(reasons).toContain("r3 answered, but lags behind and had not applied the write.");
 });
+
+it.each([1, 3])(
+  "with W = N and R = %i, writes wait for a lagging replica, and no read is stale",
+  async (readQuorum) => {
+    const page = new MenuRun(buildMenuConfig({ mode: "leaderless" }, { readsPerSecond: 0, searchesPerSecond: 0 }));
+    page.run.command({ kind: "setQuorum", writeQuorum: 5, readQuorum });
+    await page.choose(r3, "Lag behind");
+    expect(page.storyAfter(seconds(20))).toMatchObject({
+      reason: "To reach its write quorum, every other coordinator must wait for a lagging replica.",
+      button: { label: "Stop lagging" },
+    });
+  },
+);

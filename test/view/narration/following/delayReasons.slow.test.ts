@@ -22,6 +22,8 @@ it("the session policy is why another replica answers", async () => {
   expect(captions).toContain(`r2 receives c1's read. ${rule}`);
   expect(captions).toContain(`c1 has no answer from r2, and asks r3. ${rule}`);
   expect(captions).toContain(`c1 read €10 from r3. r2 was asked first. ${rule}`);
+  await walk.give({ kind: "setPolicy", readPolicy: "monotonic", stalenessBound: seconds(1) });
+  expect(walk.caption).toContain(`r2 was asked first. ${rule}`);
 });
 
 it("a slow replica is called slow", async () => {
@@ -42,6 +44,15 @@ it("a lag is why a read is stale", async () => {
   await walk.stepUntil(/^r2 hears of the commit, but does not apply €10 yet. r2 lags 1\ss behind/);
   expect(await readFrom(walk, r2)).toMatch(/c1 read €129.90 from r2.* r2 lags 1\ss behind/);
   expect(await walk.stepUntil()).toContainEqual(expect.stringMatching(/^r2 applies €10. r2 lags/));
+});
+
+it("without a leader, a lag is why a copy is late and a hint is kept", async () => {
+  const walk = await startWalk({ cluster: { replicas: 3, mode: "leaderless" } });
+  await walk.give({ kind: "lag", replicaId: r2, delay: seconds(1) });
+  await walk.write(1, 10);
+  const captions = await walk.stepUntil();
+  for (const opening of ["r1 stores €10 and sends it", "r1 keeps €10 as a hint for r2", "r2 has stored €10"])
+    expect(captions.find((caption) => caption.startsWith(opening))).toMatch(/r2 lags 1\ss behind/);
 });
 
 it("Sync names the copy that it still waits for after the commit", async () => {

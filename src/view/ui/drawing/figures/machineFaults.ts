@@ -4,6 +4,7 @@ import { formatDuration } from "../../../../base/formatTime.ts";
 import { type Micros, micros, ZERO } from "../../../../base/units.ts";
 import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import type { FaultConditions } from "../../../../model/protocol/replication/step.ts";
+import { findApplyDelay } from "../../../store/clusterSelectors.ts";
 import { formatPercent } from "../../../store/format.ts";
 
 export interface MachineFault {
@@ -32,7 +33,8 @@ export function listMachineFaults({
   status: { conditions, isQuarantined, role },
   disk,
 }: Pick<ReplicaFrame, "alive" | "status" | "disk">): readonly MachineFault[] {
-  const { paused, slowFactor, refusesWrites, clockOffset, clockDrift, extraDiskSync, applyDelay = ZERO } = conditions;
+  const { paused, slowFactor, refusesWrites, clockOffset, clockDrift, extraDiskSync } = conditions;
+  const applyDelay = findApplyDelay({ role, conditions }) ?? ZERO;
   const lagText = formatDuration(applyDelay);
   const clock = describeClockFault(clockOffset, clockDrift);
   const badges: Record<Exclude<keyof FaultConditions, WithoutBadge> | DiskBadge, readonly MachineFault[]> = {
@@ -45,7 +47,7 @@ export function listMachineFaults({
       role === "leader"
         ? fault(refusesWrites, "refuses", "rejects if follower", "would reject replicated writes as a follower")
         : fault(refusesWrites, "refuses", "rejects writes", "rejects replicated writes"),
-    applyDelay: fault(applyDelay > 0 && role !== "leader", "lag", `lags ${lagText}`, `applies writes ${lagText} late`),
+    applyDelay: fault(applyDelay > 0, "lag", `lags ${lagText}`, `applies writes ${lagText} late`),
     slowFactor: fault(slowFactor !== 1, "slow", `slow ×${slowFactor}`, `${slowFactor} times slower`),
     lies: fault(disk.isLying, "lying", "unsafe sync", "its disk reports syncs too early"),
     extraDiskSync: fault(

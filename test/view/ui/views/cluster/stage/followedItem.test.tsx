@@ -1,7 +1,9 @@
 // Tests what the stage says about a followed item.
+
 import { act, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { millis } from "../../../../../../src/base/units.ts";
+import { DEFAULT_CLUSTER } from "../../../../../../src/model/protocol/config/defaults.ts";
 import type {
   FollowedItem,
   ItemRead,
@@ -77,6 +79,7 @@ it.each([
     outcome: "answered",
     versions: [OLD],
     missed: { version: NEW, isOwn },
+    policy: DEFAULT_CLUSTER,
   };
   await renderStage({
     frame: withFollowed({ operations: [read, { ...read, isBackground: true, outcome: "pending" }] }),
