@@ -193,7 +193,7 @@ it("compares the actions at equal times, whenever the students took them", () =>
   ]);
   expect(groupExerciseResults(turn()).map(({ runCount }) => runCount)).toEqual([2, 1]);
   expect(summarize([20, 2, 40]).title).toBe("“Kill r1” means fewer orders lost, but more orders unsuccessful.");
-  expect(summarize([2, 2, 5]).title).toBe("Orders lost: 2 to 26. Orders refused: 2 to 9.");
+  expect(summarize([2, 2, 5]).title).toBe("Orders lost: 2 to 26. Orders unsuccessful: 2 to 9.");
 });
 
 it("draws the cluster on the phone, and never submits a practice run", () => {

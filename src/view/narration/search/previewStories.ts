@@ -100,7 +100,7 @@ function describeMissingWrites(context: StoryContext, replica: ReplicaSummary, l
   const lagText = formatWriteCount(lag.entries);
   if (!receivesWrites(context, replica)) return `${replicaName} is missing ${lagText}.`;
   if (!isResponsive(replica)) return `Paused ${replicaName} lacks ${lagText}.`;
-  if (findApplyDelay(replica)) return `Lagging ${replicaName} lacks ${lagText}.`;
+  if (findApplyDelay(replica)) return `Lagging ${replicaName} has not applied ${lagText}.`;
   if (isSlow(replica)) return `Slow ${replicaName} lacks ${lagText}.`;
   return PROPAGATION[kindOfCluster(context.config)].describePending(replicaName, lag);
 }
