@@ -522,6 +522,10 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
     (t, [, who = ""]) => newest(t, who) && (regionOf(t, parseFirstReplicaId(who))?.replicas.length ?? 0) < t.required,
   ],
   [
+    /^Sync waits for every replica, so the farthest one from (r\d) sets the pace$/,
+    (t, [, who = ""]) => newest(t, who) && t.required === t.members.length,
+  ],
+  [
     /^(r\d) is the leader in (\w+)$/,
     (t, [, who = "", name]) => newest(t, who) && regionOf(t, parseFirstReplicaId(who))?.name === name,
   ],

@@ -128,7 +128,9 @@ function narrateRegions(
         ),
     reason: isNear
       ? capitalize(`${formatReplicaCount(replicasToAcknowledge(config))} are enough, and they are in one region.`)
-      : `${replicaName} needs a replica outside its own region to reach a quorum.`,
+      : config.mode === "synchronous"
+        ? `Sync waits for every replica, so the farthest one from ${replicaName} sets the pace.`
+        : `${replicaName} needs a replica outside its own region to reach a quorum.`,
     question: "What if that region is isolated?",
     button: createIsolateRegionButton(awaitedRegion, state.clients),
   };

@@ -87,7 +87,7 @@ export function describeModeResult({
   return [
     `${MODE_TITLES[mode]} mode acknowledged ${plural(acknowledged, "write")} in time, and lost ${lost === 0 ? "none" : formatCount(lost)}.`,
     atRisk > 0 ? `${isRecorded ? plural(atRisk, "was", "were") : plural(atRisk, "is", "are")} at risk.` : [],
-    describeFailures(failures) ?? "No write was unsuccessful.",
+    `Unsuccessful: ${describeFailures(failures) ?? "none."}`,
     replay === undefined ? [] : `The replay of the faults from before the switch to this mode is ${replay}.`,
     isRecorded ? "These figures were recorded before the run was replayed in another mode." : [],
   ]

@@ -344,7 +344,7 @@ const faultNames: readonly (readonly [keyof SearchFaults, string, string])[] = [
   ["skipped", "missed by the search", "missed by the search"],
   ["outdated", "stale version", "stale versions"],
   ["ghost", "deleted", "deleted"],
-  ["atRisk", "at risk", "at risk"],
+  ["atRisk", "missing write at risk", "missing writes at risk"],
   ["lost", "lost", "lost"],
   ["unconfirmed", "unacknowledged", "unacknowledged"],
   ["moved", "moved", "moved"],

@@ -37,6 +37,11 @@ describe("the story of a cluster in regions", () => {
     expect(told(withW(three, 3)).headline).toMatch(/for Singapore\.$/);
   });
 
+  it("does not speak of a quorum in synchronous mode", () => {
+    const { reason } = told({ ...three, cluster: { ...three.cluster, mode: "synchronous" } });
+    expect(reason).toBe("Sync waits for every replica, so the farthest one from r1 sets the pace.");
+  });
+
   it("says when the quorum is within one region", () => {
     expect(told(two)).toMatchObject({
       headline: "r1 is the leader in Virginia. Its quorum is nearby.",

@@ -8,7 +8,7 @@ import "./modeFigures.css";
 
 interface ModeFiguresProps {
   readonly result: ModeResult;
-  /** True if only the most serious figure fits. */
+  /** True if only the lost or at-risk writes fit. */
   readonly isCompact?: boolean;
 }
 
@@ -18,7 +18,7 @@ export function ModeFigures({ result, isCompact = false }: ModeFiguresProps): Re
   // A recorded result is frozen at the switch.
   const risk = atRisk > 0 ? [`${formatCount(atRisk)} ${isRecorded ? "then " : ""}${OUTCOME_WORDS.atRisk}`] : [];
   const warnings = [...risk, ...formatOutcomes(listWriteOutcomes(failures, 1), "write")];
-  const showsLost = lost > 0 || (isCompact ? warnings.length === 0 : atRisk === 0);
+  const showsLost = lost > 0 || atRisk === 0;
   const shownWarnings = warnings.slice(0, (isCompact ? 1 : 2) - Number(showsLost)).join(", ");
   const Icon = lost > 0 ? X : Check;
   return (

@@ -5,8 +5,8 @@ import { ModeFigures } from "../../../../../../src/view/ui/views/cluster/storyPa
 
 it.each([
   [{}, "0 lost", "0 lost"],
-  [{ failures: { ...NO_FAILURES, failed: 1, unknown: 3 } }, "0 lost, 4 unsuccessful", "4 unsuccessful"],
-  [{ failures: { ...NO_FAILURES, unknown: 3 } }, "0 lost, 3 unknown", "3 unknown"],
+  [{ failures: { ...NO_FAILURES, failed: 1, unknown: 3 } }, "0 lost, 4 unsuccessful", "0 lost"],
+  [{ failures: { ...NO_FAILURES, unknown: 3 } }, "0 lost, 3 unknown", "0 lost"],
   [{ atRisk: 3 }, "3 at risk", "3 at risk"],
   [{ atRisk: 3, isRecorded: true }, "3 then at risk", "3 then at risk"],
   [{ lost: 2, atRisk: 3 }, "2 lost, 3 at risk", "2 lost"],
