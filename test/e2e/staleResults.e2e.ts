@@ -60,7 +60,7 @@ test("a write to an isolated leader lowers the other replicas' recall, including
   // Then it is at risk, until the old leader rolls it back.
   await seekAndWait(page, 7);
   await expect(row).toHaveAccessibleName(/ 1 .*at risk.*at risk/);
-  await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: .*1 at risk/);
+  await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: .*1 missing write at risk/);
 
   await page.getByRole("spinbutton", { name: /Number of results/ }).fill("50");
   await expect(table.getByRole("row", { name: /^recall@50/ })).toBeVisible();

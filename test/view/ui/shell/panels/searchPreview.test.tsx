@@ -213,10 +213,10 @@ describe("the search preview", () => {
     const { store, emit } = await renderApp({ frame, shows: "plain", comparison });
     const search = { page: "results" as const, clientId: c2, sent: { clientId: c2, label: "", at: seconds(5) } };
     act(() => store.patchState({ panel: "search", panelMode: "open", query: usual }));
-    expect(await screen.findByRole("tab", { name: "r2 1 at risk" })).toBeVisible();
+    expect(await screen.findByRole("tab", { name: "r2 lacks 1 at risk" })).toBeVisible();
     const item = assertDefined(comparison.trueNearest[0], "the order").item;
     act(() => store.patchState({ search: { page: "options" } }));
-    expect(await getPanel().findByRole("list", { name: "Differences" })).toHaveTextContent("r2: 1 at risk");
+    expect(await getPanel().findByRole("list", { name: "Differences" })).toHaveTextContent("r2: 1 missing write at risk");
     expect(getPanel().queryByText(/lost|permanent/)).toBeNull();
     act(() => store.getState().openResult(item));
     expect(
