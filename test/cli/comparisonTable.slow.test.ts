@@ -98,7 +98,7 @@ it.each(["writesPerSecond", "searchesPerSecond"])(
     );
     const text = print("workload.clientTimeout=2s,30s", trials, "markdown");
     expect(text).toContain("still waiting |");
-    expect(text).toMatch(/No case is measurably better.*requests waiting at the end, which count as failed/s);
+    expect(text).toMatch(/No case is measurably better.*requests waiting at the end, which count as unsuccessful/s);
   },
 );
 

@@ -138,10 +138,10 @@ describe("what clients experienced", () => {
   it("reports an outage although the write quorum was never missing", async () => {
     const { text } = await summarize(STALLED_DISK);
     expect(text).toMatch(/Availability \d+ of 239 writes did not succeed\. The longest write outage was 10 s\./);
-    expect(text).toContain("but requests failed.");
+    expect(text).toContain("but requests were unsuccessful.");
     expect(text).not.toContain("Write quorum");
     expect((await summarize(STALLED_DISK, 2)).text).toContain(
-      "failed in both runs. The longest write outage was 10 s.",
+      "were unsuccessful in both runs. The longest write outage was 10 s.",
     );
   });
 

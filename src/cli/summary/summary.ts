@@ -23,7 +23,7 @@ function describeResult({ require, puzzle }: FoundScenario, { exitCode, reports 
   const harms = Object.entries({
     "writes were lost": reports.some(({ writes }) => writes.lost > 0),
     "restores discarded writes": reports.some(({ backups }) => (backups?.discardedWrites ?? 0) > 0),
-    "requests failed": reports.some(({ clients }) =>
+    "requests were unsuccessful": reports.some(({ clients }) =>
       REQUEST_KINDS.some((kind) => countUnsuccessful(clients[kind]) > 0),
     ),
     "shards stopped": reports.some(({ exposure }) => (exposure?.stoppedShards ?? 0) > 0),

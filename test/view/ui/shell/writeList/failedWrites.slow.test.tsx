@@ -104,7 +104,7 @@ it("tells refused writes from unknown outcomes, and accounts for writes that the
   expect(screen.getByText("2 unknown, 5 refused")).toBeInTheDocument();
   await user.click(screen.getByRole("button", { name: "7 unsuccessful writes. List the writes" }));
   const dialog = await screen.findByRole("dialog", { name: "Unsuccessful writes" });
-  expect(dialog).toHaveAccessibleDescription(/5 were refused .* and 2 have an unknown outcome/);
+  expect(dialog).toHaveAccessibleDescription(/2 writes unknown .* and 5 refused/);
   expect(await within(dialog).findByText(/^7 more writes are counted but not listed/)).toBeVisible();
   expect(describeUnlisted(MAX_LISTED_WRITES + 1, MAX_LISTED_WRITES)).toMatch(/newest 200\. 1 more write is not shown/);
 });
