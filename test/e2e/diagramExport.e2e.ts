@@ -84,8 +84,8 @@ test("the figure is saved as SVG, PNG and Mermaid text, and the run as a ShiViz 
 test("the slides have one landscape page for each step, in print and in a zip", async ({ page }) => {
   await followWrite(page);
   const files = unzipSync(await save(page, "Slides (zip", `${FILE_NAME}-slides.zip`));
-  // The first slide shows the initial state.
-  const names = Array.from({ length: STEP_COUNT + 1 }, (_, index) => `slide-00${index + 1}.svg`);
+  // The first slide shows the initial state, and another shows the reply that Next step passes, as nobody waits for it.
+  const names = Array.from({ length: STEP_COUNT + 2 }, (_, index) => `slide-00${index + 1}.svg`);
   expect(Object.keys(files)).toEqual(names);
   for (const [index, file] of Object.values(files).entries()) {
     const slide = await readSvg(page, strFromU8(file));
