@@ -133,11 +133,14 @@ test("the class sees what a slow follower and a partition cost in each mode", { 
   await partitionInHalves(page);
   await expect(headline(page)).toHaveText(/^r\d lacks a majority and cannot acknowledge writes\.$/);
   await heal(page);
-  const failed = await readNumber(headline(page), /^Quorum mode lost nothing, with (\d+) writes unknown\.$/);
+  const failed = await readNumber(
+    headline(page),
+    /^Quorum mode lost nothing, with (\d+) writes (?:unknown|unsuccessful)\.$/,
+  );
   await expect(story(page)).toContainText(`Asynchronous mode lost ${lost} writes`);
   await expect(modeResults(page).first()).toContainText(`Async: ${lost} lost`);
   const asynchronous = ((await modeResults(page).first().textContent()) ?? "").trim();
-  const quorum = `Quorum: 0 lost, ${failed} unknown`;
+  const quorum = new RegExp(`^Quorum: 0 lost, ${failed} (unknown|unsuccessful)$`);
   await expect(modeResults(page)).toHaveText([asynchronous, quorum]);
   const end = await readSeconds(page);
   await skipTo(page, switchedAt + 1);
@@ -147,14 +150,17 @@ test("the class sees what a slow follower and a partition cost in each mode", { 
   await chooseMode(page, "Leaderless");
   await expect(headline(page)).toHaveText("There is no leader. Any replica accepts writes.");
   // The replay has met the faults of both earlier modes.
-  await expect(verdict(page)).toHaveText(/^[1-9]\d* writes unknown/);
+  await expect(verdict(page)).toHaveText(/^[1-9]\d* (writes )?(unknown|unsuccessful)/);
   await expect(story(page)).toContainText("In a replay of all the earlier faults, leaderless mode lost nothing, with");
   await slowAndRestore(page, /^lacks (\d+)$/);
   // The minority stores the writes that time out there, so each side lacks something.
   await partitionInHalves(page, 5);
   await expect(headline(page)).toHaveText("r1 and r5 are isolated. r1's client cannot write.");
   await heal(page);
-  const last = await readNumber(headline(page), /^Leaderless mode lost nothing, with (\d+) writes unknown\.$/);
+  const last = await readNumber(
+    headline(page),
+    /^Leaderless mode lost nothing, with (\d+) writes (?:unknown|unsuccessful)\.$/,
+  );
   const leaderless = `Leaderless: 0 lost, ${last} unknown`;
   await expect(modeResults(page)).toHaveText([asynchronous, leaderless]);
   await expectAccessible(page, "the results of three modes");

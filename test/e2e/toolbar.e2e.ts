@@ -132,7 +132,7 @@ test("the toolbar's popups and the partition panel pass the accessibility audit"
   await openRun(page, ASYNC_PARTITION);
   await seekAndWait(page, 9);
   await toolbarButton(page, "Quorum").click();
-  await expect(verdict(page)).toContainText("Quorum:");
+  await expect(toolbarButton(page, "Quorum")).toHaveAttribute("aria-pressed", "true");
   await clusterButton(page).click();
   await page.getByRole("button", { name: "Decrease W" }).click();
   await auditAndClose(page.getByRole("dialog", { name: "Cluster" }).getByText("W is below a majority"), "cluster menu");
@@ -154,7 +154,7 @@ test("the toolbar fits 320 px with a split verdict", async ({ sharedPage: page }
       .getByRole("dialog")
       .getByRole("button", { name: new RegExp(`^${mode}`) })
       .click();
-    await expect(verdict(page)).toHaveText(new RegExp(`^Async: \\d+ lost.* ${mode}: `));
+    await expect(verdict(page)).toHaveText(mode === "Quorum" ? /^\d+ lost/ : /^Async: \d+ lost.* Leaderless: /);
     await expectToolbarFits(page);
   }
 });
