@@ -177,6 +177,6 @@ test("the class sees what a slow follower and a partition cost in each mode", { 
   await expect(modeResults(otherUserPage)).toHaveText([asynchronous, leaderless]);
   await otherUserPage.setViewportSize({ width: 390, height: 844 });
   await expect(verdict(otherUserPage)).toBeInViewport({ ratio: 0.99 });
-  await button(otherUserPage, `${asynchronous} ${leaderless}`).click();
+  await verdict(otherUserPage).click();
   await expect(otherUserPage.getByRole("dialog")).toContainText(`in time, and lost none. Unsuccessful: `);
 });

@@ -50,14 +50,14 @@ test("a write to an isolated leader lowers the other replicas' recall, including
   await seekAndWait(page, 5.1);
   await expect(written).toContainText("1 of 3 replicas");
   const table = await search(page, "lantern for zeppelin spotters");
-  // Until another leads, the write is missing: amber.
+  // A failover would lose the write, so it is at risk: amber.
   const row = table.getByRole("row", { name: /^1 Lighthouse umbrella/ });
-  await expect(row).toHaveAccessibleName(/ 1 .*missing.*missing/);
+  await expect(row).toHaveAccessibleName(/ 1 .*at risk.*at risk/);
   const recall = table.getByRole("row", { name: /^recall@5/ });
   await expect(recall).toHaveAccessibleName("recall@5 5/5 4/5 4/5");
   const lines = page.getByRole("list", { name: "Differences" });
   await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: 1 missing/);
-  // Then it is at risk, until the old leader rolls it back.
+  // After the election it stays at risk, until the old leader rolls it back.
   await seekAndWait(page, 7);
   await expect(row).toHaveAccessibleName(/ 1 .*at risk.*at risk/);
   await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: .*1 missing write at risk/);
@@ -117,7 +117,7 @@ test("a stale replica still recommends a deleted product", { tag: "@long" }, asy
   await openShop(page);
   await shop.getByRole("combobox", { name: "Preview from" }).selectOption("r2 only");
   await expect(shelf.getByRole("listitem").filter({ hasText: first })).toContainText("deleted");
-  await expect(shop.getByRole("status")).toContainText("Wrong.");
+  await expect(shop.getByRole("status")).toContainText("Not correct.");
   await expect(shop.getByText(/still recommends/)).toBeVisible();
   await expectAccessible(page, "shop");
 
@@ -139,9 +139,9 @@ test("the embedding map shows which replicas are behind, by keyboard and as a li
   await isolateAsyncLeader(page);
   await expect(map.getByRole("img", { name: "Partition" })).toBeVisible();
   await seekAndWait(page, 9);
-  await expect(map.getByRole("button", { name: /^r1’s map:.* \d+ wrong/ })).toBeVisible();
+  await expect(map.getByRole("button", { name: /^r1’s map:.* \d+ stale/ })).toBeVisible();
   // The isolated leader still holds its writes, so none is lost yet.
-  await expect(map.getByRole("img", { name: /^Map of r2: .*\d+ stale, \d+ missing, \d+ deleted$/ })).toBeVisible();
+  await expect(map.getByRole("img", { name: /^Map of r2: .*\d+ at risk$/ })).toBeVisible();
 
   const large = map.getByRole("application", { name: "Main map" });
   await large.focus();

@@ -99,7 +99,7 @@ test("in synchronous mode a dead replica leaves the outcome unknown after two se
   await expect(replica(page, "r3", "follower")).toBeVisible();
   await seekAndWait(page, 10);
   await expect(written).toContainText("3 of 3 replicas");
-  await expect(written).toContainText("acknowledged after");
+  await expect(written).toContainText("acknowledged late after");
 });
 
 test("changes the mode, W and R during a run, and shows warnings", { tag: "@long" }, async ({ page }) => {

@@ -5,7 +5,7 @@ import type { FailureCounts } from "../requests/requests.ts";
 
 /** A fault or repair that a mode has met. */
 export interface ModeFault {
-  /** The command and its strength, without its target, such as "slow 90". */
+  /** The command and its strength, without its target, such as "lag 1000000". */
   readonly name: string;
   /** How many of the replicas that it affects are the leader or, in a partition, on the leader's side. */
   readonly leaderSide?: number | undefined;
