@@ -216,7 +216,9 @@ describe("the search preview", () => {
     expect(await screen.findByRole("tab", { name: "r2 lacks 1 at risk" })).toBeVisible();
     const item = assertDefined(comparison.trueNearest[0], "the order").item;
     act(() => store.patchState({ search: { page: "options" } }));
-    expect(await getPanel().findByRole("list", { name: "Differences" })).toHaveTextContent("r2: 1 missing write at risk");
+    expect(await getPanel().findByRole("list", { name: "Differences" })).toHaveTextContent(
+      "r2: 1 missing write at risk",
+    );
     expect(getPanel().queryByText(/lost|permanent/)).toBeNull();
     act(() => store.getState().openResult(item));
     expect(

@@ -54,7 +54,7 @@ describe("a leaderless replica", () => {
     await renderStage({ frame: leaderlessCrowd(9) });
     for (const stale of screen.getAllByRole("button", { name: /^replica r\d, (?!down).*missing the newest/ })) {
       expect(isShown(inside(stale, ".stage-term"))).toBe(false);
-      expect(inside(stale, ".stage-title")).toHaveTextContent(/\d stale/);
+      expect(inside(stale, ".stage-title")).toHaveTextContent(/lacks \d/);
     }
   });
 
