@@ -20,6 +20,7 @@ import { describeVersion } from "./describeVersion.ts";
 /** An answer that no order of the operations explains. */
 export interface LinearizabilityViolation {
   readonly name: "Linearizability";
+  readonly itemId: string;
   /** When the request began. The violation counts if linearizability was guaranteed at that time. */
   readonly startedAt: Micros;
   /**
@@ -211,7 +212,7 @@ function createReadViolation(
   const reasonText =
     replacedBy === undefined ? "which nobody had written" : `although ${writer} had already taken effect`;
   const message = `${nameOf(client)} ${resultText}, ${reasonText}.`;
-  return { name: "Linearizability", startedAt, missedWrite: replacedBy, message };
+  return { name: "Linearizability", itemId: id, startedAt, missedWrite: replacedBy, message };
 }
 
 function createWriteViolation(
@@ -221,5 +222,5 @@ function createWriteViolation(
 ): LinearizabilityViolation {
   const write = `${describeVersion(version)}, which ${nameOf(client)} wrote`;
   const message = `Reads returned ${quoteIfAmbiguous(id)} as of ${write}, before that write could have taken effect.`;
-  return { name: "Linearizability", startedAt, missedWrite: replacedBy, message };
+  return { name: "Linearizability", itemId: id, startedAt, missedWrite: replacedBy, message };
 }

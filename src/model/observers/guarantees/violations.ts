@@ -23,7 +23,7 @@ import { quoteIfAmbiguous } from "../../protocol/shards/shards.ts";
 import { entryAt } from "../../replica/log.ts";
 import { compareToTruth, type GroundTruth } from "../groundTruth.ts";
 import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
-import { isResurrected } from "../leaderless/leaderlessTruth.ts";
+import { isResurrected, openDeleteSince } from "../leaderless/leaderlessTruth.ts";
 import {
   checkConvergence,
   explainLongAbsence,
@@ -161,8 +161,8 @@ function findViolationExemption({ unsafeCommits }: Verdicts, { groups = [] }: Vi
 
 /** Why the write that an answer missed was not guaranteed to be durable; empty if it was, or if that is unknown. */
 function findMissedWriteExemption(
-  { unsafeCommits, statuses, leaderless }: Verdicts,
-  { missedWrite }: LinearizabilityViolation,
+  { verdicts: { unsafeCommits, statuses }, truth: { leaderless } }: CheckContext,
+  { itemId, missedWrite }: LinearizabilityViolation,
 ): string {
   if (missedWrite === undefined) return "";
   if (leaderless !== undefined) {
@@ -170,7 +170,9 @@ function findMissedWriteExemption(
     const status = statuses.get("Linearizability");
     // Operations from a time without this guarantee may contradict later operations.
     const reasonAtStart = status === undefined ? "" : reasonSince(status, firstEnd);
-    return reasonAtStart || whyNotDurable(statuses, { deletedAt: version === undefined ? firstEnd : undefined });
+    // An expired tombstone takes the writes before it along, so any version that is older than those can return.
+    const deletedAt = version === undefined ? firstEnd : openDeleteSince(leaderless, itemId);
+    return reasonAtStart || whyNotDurable(statuses, { deletedAt });
   }
   if (missedWrite.version !== undefined) return unsafeCommits.whyUnsafe(missedWrite.version);
   // A delete has no version by which it could be found: the first answer that showed it says when it was there.
@@ -191,7 +193,7 @@ export function reportNonLinearizable(
     cluster,
     at,
     { ...violation, since: violation.startedAt },
-    findMissedWriteExemption(context.verdicts, violation),
+    findMissedWriteExemption(context, violation),
   );
 }
 

@@ -34,6 +34,14 @@ export interface LeaderlessViolation extends Omit<SessionViolation, "name" | "mi
 export interface AnsweredVersion {
   readonly version: Version;
   readonly exists: boolean;
+  /** The newest version among the replies. It differs from `version` if an older sibling is shown. */
+  readonly newestVersion: Version;
+}
+
+/** A version that a client has read, and the start of that read. */
+interface SeenVersion {
+  readonly version: Version;
+  readonly readAt: Micros;
 }
 
 export interface LeaderlessQuestion {
@@ -46,7 +54,7 @@ export interface LeaderlessQuestion {
 interface OpenRead extends Pick<LeaderlessQuestion, "at" | "id"> {
   readonly acknowledged: RequiredWrite | undefined;
   readonly own: RequiredWrite | undefined;
-  readonly seen: Version | undefined;
+  readonly seen: SeenVersion | undefined;
   /** The newest delete of the item that no write had followed when the read began. */
   readonly openDelete: Version | undefined;
 }
@@ -54,7 +62,7 @@ interface OpenRead extends Pick<LeaderlessQuestion, "at" | "id"> {
 /** Own writes, versions read and open reads of all clients, as plain data. */
 export interface LeaderlessSessions {
   readonly ownWrites: Map<string, RequiredWrite>;
-  readonly seenVersions: Map<string, Version>;
+  readonly seenVersions: Map<string, SeenVersion>;
   readonly openReads: Map<RequestId, OpenRead>;
 }
 
@@ -107,7 +115,7 @@ export function checkSessionAnswer(
   state: GroundTruth,
   client: ClientId,
   requestId: RequestId,
-  { version: returnedVersion, exists }: AnsweredVersion,
+  { version: returnedVersion, exists, newestVersion }: AnsweredVersion,
 ): readonly (LeaderlessViolation & SessionViolation)[] {
   const openRead = openReads.get(requestId);
   openReads.delete(requestId);
@@ -122,24 +130,27 @@ export function checkSessionAnswer(
       explainsAbsence(state.leaderless && newestOpenDelete(state.leaderless, id), version));
   const key = sessionKey(client, id);
   const newest = seenVersions.get(key);
-  if (newest === undefined || !isBefore(state, id, returnedVersion, newest)) seenVersions.set(key, returnedVersion);
+  if (newest === undefined || !isBefore(state, id, newestVersion, newest.version))
+    seenVersions.set(key, { version: returnedVersion, readAt: startedAt });
   const violations: (LeaderlessViolation & SessionViolation)[] = [];
   const checkGuarantee = (
     name: SessionViolation["name"],
     { version: missedVersion, outdatedAt: writtenAt }: RequiredWrite,
     description: string,
+    since = startedAt,
   ) => {
     if (isDeleted(missedVersion)) return;
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of ${describeVersion(returnedVersion)}, ${description} ${describeVersion(missedVersion)}.`;
-    violations.push({ name, startedAt, missedVersion, message, writtenAt, deletedAt });
+    violations.push({ name, startedAt: since, missedVersion, message, writtenAt, deletedAt });
   };
   const misses = (requiredWrite: RequiredWrite | undefined): requiredWrite is RequiredWrite => {
     return requiredWrite !== undefined && compareToTruth(state, id, returnedVersion, requiredWrite) < 0;
   };
   if (misses(acknowledged)) checkGuarantee("FreshReads", acknowledged, "although the cluster had acknowledged");
   if (misses(own)) checkGuarantee("ReadYourWrites", own, "although it had itself made");
-  if (lastSeen !== undefined && isBefore(state, id, returnedVersion, lastSeen)) {
-    checkGuarantee("MonotonicReads", { version: lastSeen }, "although it had already read the item as of");
+  // The guarantee must have applied to the earlier read too, because that read's repair upholds it.
+  if (lastSeen !== undefined && isBefore(state, id, newestVersion, lastSeen.version)) {
+    checkGuarantee("MonotonicReads", lastSeen, "although it had already read the item as of", lastSeen.readAt);
   }
   return violations;
 }

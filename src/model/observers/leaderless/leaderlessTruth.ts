@@ -3,10 +3,12 @@
  * after the other ended. An acknowledged write is current until it is superseded, so overlapping writes can all be
  * current. A current write is lost when no disk or hint holds it, or any write that had not ended when it began.
  */
+
 import type { ReplicaId } from "../../../base/ids.ts";
 import { type Micros, maxTime, micros, NEVER } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import { visibleItems } from "../../leaderless/versionStore.ts";
+import type { ClusterConfig } from "../../protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../protocol/config/effectiveConfig.ts";
 import { compareVersions, type Item, type Version, type WriteOperation } from "../../protocol/item.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
@@ -82,8 +84,16 @@ export function recordStoredWrite(
   writes.set(id, itemWrites);
 }
 
-export function recordTombstoneExpiry({ writes }: LeaderlessTruth, id: string): void {
-  for (const write of writes.get(id) ?? []) write.isForgotten ||= write.item === undefined;
+/** Marks the deletes that a disk has forgotten. An older sibling can outlast their tombstones. */
+export function recordTombstoneExpiry(
+  { writes }: LeaderlessTruth,
+  cluster: ClusterConfig,
+  at: Micros,
+  { id, held }: Extract<LeaderlessDiskChange, { kind: "versions" }>,
+): void {
+  const expiredUpTo = held.length === 0 ? NEVER : at - leaderlessConfigOf(cluster).tombstoneGrace;
+  for (const write of writes.get(id) ?? [])
+    write.isForgotten ||= write.item === undefined && (write.version.stamp?.at ?? NEVER) <= expiredUpTo;
 }
 
 /** Updates the hints that `hintHolder` keeps for others. Returns the ids of the items whose hints it has removed. */

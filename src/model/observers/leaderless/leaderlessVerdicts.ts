@@ -231,7 +231,11 @@ export function checkLeaderlessAnswer(
 ): readonly LeaderlessViolation[] {
   if (answer.kind !== "answered" || answer.answer.kind !== "item") return [];
   const { item } = answer.answer;
-  const answeredVersion: AnsweredVersion = { version: item?.version ?? answer.appliedTo, exists: item !== undefined };
+  const answeredVersion: AnsweredVersion = {
+    version: item?.version ?? answer.appliedTo,
+    exists: item !== undefined,
+    newestVersion: answer.appliedTo,
+  };
   return [
     ...checkSessionAnswer(sessions, truth, client, requestId, answeredVersion),
     ...checkRegionAnswer(regions, truth, client, requestId, answer.answeredBy, answeredVersion),
