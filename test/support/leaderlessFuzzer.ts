@@ -1,4 +1,5 @@
 /** Runs randomly configured leaderless clusters under every kind of fault, and then lets them converge. */
+
 import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, clientIds, replicaIds } from "../../src/base/ids.ts";
 import {
@@ -20,6 +21,7 @@ import type { ClusterConfig, LinkQuality, Region, RunConfig } from "../../src/mo
 import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { pick } from "./chaos.ts";
+import { drawFaultSpacing } from "./faultSpacing.ts";
 import {
   CHECKERS_WITHOUT_VIEW,
   CONTENDED_DATASET,
@@ -116,6 +118,38 @@ export function randomReturningConfig(seed: number): RunConfig {
   return { ...config, cluster: { ...cluster, leaderless, metadata } };
 }
 
+/** A cluster with a failure detector, and often with a read repair that reaches only the replicas that were read. */
+export function randomGossipConfig(seed: number): RunConfig {
+  const rng = rngStream(seed, StreamKind.faults, 7);
+  const { cluster, ...config } = nextChance(rng, 0.5) ? randomReturningConfig(seed) : randomLinearizableConfig(seed);
+  const leaderless: LeaderlessConfig = {
+    ...leaderlessConfigOf(cluster),
+    declareDownAfter: millis(nextBetween(rng, 1, 3_000)),
+    repairQuorum: nextChance(rng, 0.7) ? "read" : "write",
+  };
+  return { ...config, cluster: { ...cluster, leaderless } };
+}
+
+/** Two to five replicas whose settings guarantee Linearizability, and few requests, so that tombstones can expire. */
+export function randomLinearizableConfig(seed: number): RunConfig {
+  const rng = rngStream(seed, StreamKind.faults, 6);
+  const { cluster, workload, ...config } = randomLeaderlessConfig(seed);
+  const replicaCount = nextBetween(rng, 2, 5);
+  const drawQuorum = (): number => (nextChance(rng, 0.2) ? replicaCount : Math.floor(replicaCount / 2) + 1);
+  const quorums = { writeQuorum: drawQuorum(), readQuorum: drawQuorum() };
+  const leaderless: LeaderlessConfig = {
+    ...leaderlessConfigOf(cluster),
+    ...{ readRepair: "blocking", quorumOf: "all" },
+    ...(nextChance(rng, 0.6) && { conflictRule: "lastWrite" }),
+    ...(nextChance(rng, 0.5) && { hintWindow: millis(nextBetween(rng, 200, 5_000)) }),
+  };
+  return {
+    ...config,
+    cluster: { ...cluster, regions: [], replicaCount, ...quorums, leaderless },
+    workload: { ...workload, writesPerSecond: 8, readsPerSecond: 8, searchesPerSecond: 1 },
+  };
+}
+
 /** Faults that each guarantee must either tolerate or list as an exception. */
 export const LEADERLESS_FAULTS = [
   ...(["crash", "restart", "restart", "isolate", "partition", "pause", "slow", "heal", "cut"] as const),
@@ -124,6 +158,33 @@ export const LEADERLESS_FAULTS = [
 ] as const;
 
 export type LeaderlessFault = (typeof LEADERLESS_FAULTS)[number];
+
+/** Faults that withdraw few guarantees, so that the checkers stay armed. */
+const TOLERATED_FAULTS: readonly LeaderlessFault[] = [
+  ...(["partition", "partition", "isolate", "heal", "crash", "restart", "restart", "pause"] as const),
+  ...(["refuseWrites", "acceptWrites", "delete", "setLeaderless"] as const),
+];
+
+/** How a run draws its faults and the waits between them. */
+export interface FaultSchedule {
+  readonly faults: readonly LeaderlessFault[];
+  readonly drawWait: (rng: RngState) => Micros;
+}
+
+/** The schedule under which the regression seeds were found. */
+export const RAPID_FAULTS: FaultSchedule = {
+  faults: LEADERLESS_FAULTS,
+  drawWait: (rng) => millis(randomIntBelow(rng, 400)),
+};
+
+/** The drawn timeouts are at most 5 s. One seed in 200 also outlasts the default hint window and grace period. */
+function chooseSchedule(seed: number): FaultSchedule {
+  const longestTimeout = seed % 200 === 199 ? DEFAULT_LEADERLESS.tombstoneGrace : seconds(5);
+  return {
+    faults: seed % 2 === 1 ? LEADERLESS_FAULTS : TOLERATED_FAULTS,
+    drawWait: (rng) => drawFaultSpacing(rng, longestTimeout),
+  };
+}
 
 function buildFault(kind: LeaderlessFault, rng: RngState, { state }: InlineRun): Command {
   const { cluster, workload } = state.config;
@@ -203,6 +264,7 @@ function tombstoneExpiryWait({ state }: InlineRun): Micros {
 export function runLeaderlessFuzz(
   seed: number,
   drawConfig: (seed: number) => RunConfig = randomLeaderlessConfig,
+  { faults, drawWait }: FaultSchedule = chooseSchedule(seed),
 ): LeaderlessRun & { readonly told: string[] } {
   const config = drawConfig(seed);
   const run = new InlineRun(config, CONTENDED_DATASET);
@@ -210,8 +272,8 @@ export function runLeaderlessFuzz(
   const rng = rngStream(seed, StreamKind.faults, 3);
   const told: string[] = [];
   for (let fault = 0; fault < 12; fault += 1) {
-    run.runFor(millis(randomIntBelow(rng, 400)));
-    const command = buildFault(pick(rng, LEADERLESS_FAULTS), rng, run);
+    run.runFor(drawWait(rng));
+    const command = buildFault(pick(rng, faults), rng, run);
     if (validateCommand(run.state, command) !== undefined) continue;
     told.push(`${run.state.now / 1_000} ms ${formatCommand(command)}`);
     run.command(command);

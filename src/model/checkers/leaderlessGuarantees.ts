@@ -5,7 +5,7 @@
 
 import { addTime, type Micros, micros, seconds } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
-import { leaderlessConfigOf, usesRegionalQuorums } from "../protocol/config/effectiveConfig.ts";
+import { leaderlessConfigOf, repairsOnlyReadQuorum, usesRegionalQuorums } from "../protocol/config/effectiveConfig.ts";
 import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 import { findSmallestQuorum } from "../protocol/replication/quorumSizes.ts";
 
@@ -63,6 +63,20 @@ function explainUnreadVersions(cluster: ClusterConfig): string {
     : "a write replaces only what its coordinator has read";
 }
 
+/** The reason why a read may miss a version that an earlier read has returned; empty if read repair prevents that. */
+function explainWeakReadRepair(cluster: ClusterConfig): string {
+  if (leaderlessConfigOf(cluster).readRepair !== "blocking") return "read repair is not blocking";
+  const { readQuorum } = cluster;
+  return repairsOnlyReadQuorum(cluster) && explainRegionalQuorumGap({ ...cluster, writeQuorum: readQuorum }) !== ""
+    ? `read repair reaches only the replicas that were read, and two read quorums of R=${readQuorum} need not overlap`
+    : "";
+}
+
+/** An item that keeps concurrent versions is no register: a version that another had hidden can appear later. */
+function explainConcurrentVersions(cluster: ClusterConfig): string {
+  return leaderlessConfigOf(cluster).conflictRule === "lastWrite" ? "" : "concurrent versions are kept";
+}
+
 /** Why a tombstone may expire before it reaches every replica, even without faults; otherwise empty. */
 function explainEarlyTombstoneExpiry(cluster: ClusterConfig): string {
   const { antiEntropy, tombstoneGrace } = leaderlessConfigOf(cluster);
@@ -88,7 +102,6 @@ export function whyNotGuaranteedLeaderless(
   withdrawals: LeaderlessWithdrawals,
 ): string {
   const { storage, clocks, absence, blindness } = withdrawals;
-  const { readRepair } = leaderlessConfigOf(cluster);
   const persistenceReason = cluster.rules.persistLog ? "" : "the rule persistLog is off";
   const durabilityReason = firstReason(storage, persistenceReason, explainStampInversion(cluster, clocks));
   // Settings are named first, since they remain when a fault is over.
@@ -96,7 +109,7 @@ export function whyNotGuaranteedLeaderless(
     firstReason(explainQuorumGap(cluster, cluster.replicaCount), explainRegionalQuorums(cluster)),
     durabilityReason,
   );
-  const readRepairReason = readRepair === "blocking" ? "" : "read repair is not blocking";
+  const readRepairReason = explainWeakReadRepair(cluster);
   switch (name) {
     case "AcknowledgedWritesKept":
       return durabilityReason;
@@ -104,8 +117,9 @@ export function whyNotGuaranteedLeaderless(
     case "ReadYourWrites":
       return freshnessReason;
     case "MonotonicReads":
-    case "Linearizability":
       return freshnessReason || readRepairReason;
+    case "Linearizability":
+      return firstReason(freshnessReason, readRepairReason, explainConcurrentVersions(cluster));
     case "FreshReadsInRegion":
     case "ReadYourWritesInRegion":
       return joinReasons(

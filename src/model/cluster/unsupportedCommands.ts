@@ -163,6 +163,7 @@ function validateLeaderlessSettings(config: RunConfig, { settings }: CommandOfKi
     repairDelay = ZERO,
     hintInterval = ZERO,
     forwardSearchesFor = ZERO,
+    declareDownAfter = ZERO,
   } = settings;
   const limits = limitsOf(config);
   return (
@@ -176,6 +177,7 @@ function validateLeaderlessSettings(config: RunConfig, { settings }: CommandOfKi
     checkDurationRange("repairDelay", "The repair delay", repairDelay, LIMITS.delay) ??
     checkDurationRange("hintInterval", "The hint interval", hintInterval, LIMITS.delay) ??
     checkDurationRange("forwardSearchesFor", "The forwarding time", forwardSearchesFor, LIMITS.delay) ??
+    checkDurationRange("declareDownAfter", "The failure detector’s timeout", declareDownAfter, LIMITS.delay) ??
     checkDurationRange("tombstoneGrace", "The tombstone grace period", tombstoneGrace, limits.tombstoneGrace)
   );
 }

@@ -2,10 +2,12 @@
  * With `forwardSearchesFor`, a coordinator passes each search to one replica that it believes alive. It learns of a
  * failure only from silence, so it can choose a dead replica, and it cannot tell a stale replica from a current one.
  */
+
 import type { ReplicaId } from "../../base/ids.ts";
 import { randomIntBelow } from "../../base/rng.ts";
 import { addTime, type Micros, millis, NEVER } from "../../base/units.ts";
 import { forwardsSearches } from "../protocol/config/effectiveConfig.ts";
+import { isDeclaredDown } from "./admission.ts";
 import { filterQuorumVoters, hasReadQuorum, listReadReplicas, otherReplicas } from "./quorums.ts";
 import type { LeaderlessState } from "./state.ts";
 import type { StepContext } from "./stepContext.ts";
@@ -41,7 +43,7 @@ export function chooseForwardTarget(context: StepContext): ReplicaId | undefined
   if (!forwardsSearches(state.config)) return undefined;
   const replicas = listReadReplicas(state.config);
   const liveReplicas = filterQuorumVoters(state, replicas, replicas).filter(
-    (id) => !isConvicted(context, id) && hasReadQuorum(state, replicas, [id]),
+    (id) => !isConvicted(context, id) && !isDeclaredDown(context, id) && hasReadQuorum(state, replicas, [id]),
   );
   return liveReplicas.length === 0 ? undefined : liveReplicas[randomIntBelow(state.rng, liveReplicas.length)];
 }

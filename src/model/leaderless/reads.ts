@@ -4,7 +4,7 @@
  */
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { addTime } from "../../base/units.ts";
-import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import { leaderlessConfigOf, repairsOnlyReadQuorum } from "../protocol/config/effectiveConfig.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, type StoredVersion } from "../protocol/leaderless/leaderless.ts";
 import type { StoreAnswer } from "../protocol/network/messages.ts";
@@ -73,23 +73,30 @@ export function handleReadReply(
     );
   }
   const isLast = openRead.readSet.every((id) => responders.includes(id));
-  if (openRead.isAnswered && readRepair !== "off") repairStaleReplicas(context, openRead);
+  if (openRead.isAnswered && readRepair !== "off" && !repairsOnlyReadQuorum(state.config))
+    repairStaleReplicas(context, openRead);
   if (openRead.isAnswered && isLast) state.openOperations.delete(openRead.operation);
 }
 
-/** Answers the client of a read after R answers, or first repairs replicas until W of them have the newest version. */
+/** True if enough replicas have the newest version for a blocking read repair to end. */
+function isRepaired({ state }: StepContext, { readSet }: OpenRead, holders: readonly ReplicaId[]): boolean {
+  return repairsOnlyReadQuorum(state.config) ? hasReadQuorum(state, readSet, holders) : hasWriteQuorum(state, holders);
+}
+
+/** Answers the client of a read after R answers, or first repairs replicas until enough have the newest version. */
 function answerOrRepair(context: StepContext, openRead: OpenRead, countedAnswers: OpenRead["answers"]): void {
   const { state } = context;
   const newest = mergeReplies(context, countedAnswers);
   const holders = countedAnswers.filter(({ versions }) => hasAll(versions, newest)).map(({ from }) => from);
   const isBlocking = leaderlessConfigOf(state.config).readRepair === "blocking";
   // An item that was never written needs no repair.
-  if (!isBlocking || newest.length === 0 || hasWriteQuorum(state, holders)) {
+  if (!isBlocking || newest.length === 0 || isRepaired(context, openRead, holders)) {
     answer(context, openRead, newest);
     return;
   }
   openRead.repair = { storedOn: holders, newest };
-  for (const replica of otherReplicas(state)) {
+  const targets = repairsOnlyReadQuorum(state.config) ? countedAnswers.map(({ from }) => from) : undefined;
+  for (const replica of otherReplicas(state, targets)) {
     if (holders.includes(replica)) continue;
     send(context, replica, { kind: "store", operation: openRead.operation, reason: "repair", versions: newest });
   }
@@ -103,7 +110,7 @@ export function handleRepairAck(context: StepContext, openRead: OpenRead, from: 
   const { repair } = openRead;
   if (repair === undefined || repair.storedOn.includes(from)) return;
   repair.storedOn.push(from);
-  if (openRead.isAnswered || !hasWriteQuorum(context.state, repair.storedOn)) return;
+  if (openRead.isAnswered || !isRepaired(context, openRead, repair.storedOn)) return;
   answer(context, openRead, repair.newest);
   context.state.openOperations.delete(openRead.operation);
 }

@@ -62,7 +62,7 @@ export interface OpenRead extends QuorumQuery {
   readonly id: string;
   /** The replicas that have answered, each with the versions that it has, including those sent to it since. */
   readonly answers: { readonly from: ReplicaId; versions: readonly StoredVersion[] }[];
-  /** The repair that the answer waits for, until W replicas have the newest version; undefined without a repair. */
+  /** The repair that the answer waits for, until enough replicas have the newest version; undefined without a repair. */
   repair: { readonly storedOn: ReplicaId[]; readonly newest: readonly StoredVersion[] } | undefined;
   isAnswered: boolean;
 }

@@ -15,6 +15,7 @@ import { cancelUnneededRebuild } from "../replica/indexRebuild.ts";
 import { lastSyncEnd, nextSyncEnd, type ReplicaProgram, type SyncEffects } from "../replica/machineState.ts";
 import { applyIndexSetting } from "../replica/searchIndex.ts";
 import { machineTimer, nextTimerBefore, TIMER_INPUTS } from "../replica/timerScheduling.ts";
+import { refuseIfUnavailable } from "./admission.ts";
 import { handleCompareTrees, handleSendVersions, handleTreesDiffer, startAntiEntropyRound } from "./antiEntropy.ts";
 import { finishBootstrap, isServing, rejectRequest, startBootstrap } from "./bootstrap.ts";
 import { convictAllPeers, recordPeerContact } from "./forwarding.ts";
@@ -70,6 +71,7 @@ function handleMessage(context: StepContext, from: Address, message: Message): v
       coordinateWrite(context, from, message);
       break;
     case "readRequest":
+      if (refuseIfUnavailable(context, from, message.requestId, { read: true, write: false })) break;
       if (message.question.kind === "get") coordinateRead(context, from, message.requestId, message.question.id);
       else coordinateSearch(context, from, message.requestId, message.question);
       break;

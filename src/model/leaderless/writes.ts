@@ -2,6 +2,7 @@
  * Leaderless writes. The coordinator stamps a write, sends it to all replicas, and acknowledges it once W replicas have
  * it on disk. After a timeout the write is not rolled back, and the client is told that the outcome is unknown.
  */
+
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { addTime, type Micros, maxTime, micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
@@ -11,6 +12,7 @@ import { COORDINATION_TIMEOUT, HINT_AFTER, type StoredVersion } from "../protoco
 import type { WriteRequest } from "../protocol/network/messages.ts";
 import { hasSlowSync } from "../replica/machineState.ts";
 import { localClock } from "../replica/state.ts";
+import { refuseIfUnavailable } from "./admission.ts";
 import { causalContextOf, mergeVersion } from "./conflictResolution.ts";
 import { expectReply } from "./forwarding.ts";
 import { nextOperationNumber, storeHints } from "./hintedHandoff.ts";
@@ -66,6 +68,7 @@ export function coordinateWrite(context: StepContext, client: Address, request: 
     send(context, client, { kind: "clientReply", requestId, answer: { kind: "noMetadataLeader" } });
     return;
   }
+  if (refuseIfUnavailable(context, client, requestId, { read: asksBeforeWriting(state.config), write: true })) return;
   const operation = nextOperationNumber(state);
   const localVersions = getVersions(state, write.id);
   const deadline = addTime(at, COORDINATION_TIMEOUT);

@@ -24,6 +24,7 @@ import { dropPartitionedMessages, replicaRecordOf } from "../cluster/applyEffect
 import { lacksController } from "../cluster/controllerFacts.ts";
 import { beginLying, flushDisk } from "../cluster/disk.ts";
 import { scheduleCommand } from "../cluster/faultExpiry.ts";
+import { reviewGossip } from "../cluster/gossip.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { wouldLoseQuorum } from "../cluster/rollingRestart.ts";
 import type { ClusterState } from "../cluster/state.ts";
@@ -286,6 +287,7 @@ export function syncShardNetwork(state: ShardedState, shard: number, cluster: Cl
   cluster.config = { ...cluster.config, network: networkForShard(hosts, state.config) };
   replaceDisconnections(cluster.network, disconnectionsForShard(hosts, state.network, cluster.network));
   dropPartitionedMessages(cluster);
+  reviewGossip(cluster);
   cluster.monitor?.onConfigChange(cluster);
 }
 

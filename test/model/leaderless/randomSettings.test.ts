@@ -2,14 +2,26 @@
 // regression cases.
 import { describe, expect, it } from "vitest";
 import { caseCount } from "../../support/cases.ts";
-import { randomMetadataConfig, randomReturningConfig, runLeaderlessFuzz } from "../../support/leaderlessFuzzer.ts";
+import {
+  type FaultSchedule,
+  RAPID_FAULTS,
+  randomGossipConfig,
+  randomLinearizableConfig,
+  randomMetadataConfig,
+  randomReturningConfig,
+  runLeaderlessFuzz,
+} from "../../support/leaderlessFuzzer.ts";
 import { areReplicasEqual, listViolatedGuarantees, listViolatedProperties } from "../../support/leaderlessRuns.ts";
 
 const SEEDS = Array.from({ length: caseCount(1_500, 2) }, (_, at) => 5_000 + at);
 
 /** What is wrong after the run of `seed`. */
-function findProblems(seed: number, drawConfig?: typeof randomMetadataConfig): readonly string[] {
-  const end = runLeaderlessFuzz(seed, drawConfig);
+function findProblems(
+  seed: number,
+  drawConfig?: typeof randomMetadataConfig,
+  schedule?: FaultSchedule,
+): readonly string[] {
+  const end = runLeaderlessFuzz(seed, drawConfig, schedule);
   return [...(areReplicasEqual(end) ? [] : ["replicas differ"]), ...listViolatedGuarantees(end)];
 }
 
@@ -32,12 +44,24 @@ describe("a leaderless cluster in random settings", () => {
     ).toEqual([]);
   });
 
+  it.each([
+    ["settings that guarantee Linearizability", randomLinearizableConfig],
+    ["a failure detector", randomGossipConfig],
+  ])("does so with %s", (_name, drawConfig) => {
+    const seeds = Array.from({ length: caseCount(1_000, 6) }, (_, at) => at + 1);
+    expect(seeds.flatMap((seed) => findProblems(seed, drawConfig).map((what) => `seed ${seed}: ${what}`))).toEqual([]);
+  });
+
+  it("loses no write that overlapped a forgotten delete, although an older sibling is left", () => {
+    expect(findProblems(1851, randomLinearizableConfig)).toEqual([]);
+  });
+
   it("deletes the concurrent versions that an excluded coordinator has missed", () => {
-    expect(findProblems(812, randomMetadataConfig)).toEqual([]);
+    expect(findProblems(812, randomMetadataConfig, RAPID_FAULTS)).toEqual([]);
   });
 
   it("promises no fresh reads where the only voter on the metadata can exclude all others", () => {
-    const end = runLeaderlessFuzz(463, randomReturningConfig);
+    const end = runLeaderlessFuzz(463, randomReturningConfig, RAPID_FAULTS);
     expect(listViolatedProperties(end)).toContain("FreshReads");
     expect(listViolatedGuarantees(end)).toEqual([]);
   });
@@ -56,6 +80,6 @@ describe("a leaderless cluster in random settings", () => {
     [5128, "loses no write that overlapped a delete which is forgotten and undone"],
     [6271, "promises nothing of a delete that spreads while the rule for conflicts changes"],
   ])("seed %i: %s", (seed) => {
-    expect(findProblems(seed)).toEqual([]);
+    expect(findProblems(seed, undefined, RAPID_FAULTS)).toEqual([]);
   });
 });

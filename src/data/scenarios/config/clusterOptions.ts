@@ -149,6 +149,16 @@ export const leaderlessShape = {
     description:
       "A client sends its requests to each replica in turn, but with regional quorums only within its region. It skips only the replicas that refuse connections. It has no effect with shards.",
   }),
+  declareDownAfter: durationOption(LIMITS.delay, {
+    neutral: "0s",
+    description:
+      "A replica that has been down, paused or cut off for this long counts as down, even without traffic. It gets no forwarded search, and a coordinator refuses a request that needs it, without storing anything. Zero means never.",
+  }),
+  repairQuorum: option(oneOf(["write", "read"]), {
+    neutral: "write",
+    description:
+      "Whether blocking read repair waits until W replicas have the newest version, or repairs only the R replicas that were read. With `read`, a read never needs more than R replicas, but reads are monotonic only if 2R > N.",
+  }),
 } satisfies Record<keyof LeaderlessConfig, OptionField>;
 
 export const NEUTRAL_LEADERLESS_OPTIONS = collectNeutralOptions(leaderlessShape, ["bootstrap", "repairDelay"]);

@@ -94,6 +94,7 @@ const REFUSALS: ReadonlySet<ClientReply["answer"]["kind"]> = new Set([
   "logFull",
   "tooFewFollowers",
   "noMetadataLeader",
+  "unavailable",
 ]);
 
 function trackReply(openRequests: OpenRequests, { requestId, answer: { kind } }: ClientReply): void {

@@ -324,7 +324,7 @@ export function memberCount({ cluster, shards }: Pick<RunConfig, "cluster" | "sh
 }
 
 /** Version of the model, in links, files and saved runs. It changes when the same inputs may give another history. */
-export const MODEL_VERSION = 11;
+export const MODEL_VERSION = 12;
 
 /** The largest number of replicas that the page offers. */
 export const MAX_UI_REPLICAS = 9;

@@ -100,6 +100,11 @@ export function forwardsSearches(cluster: ClusterConfig): boolean {
   return !hasLeader(cluster) && Boolean(cluster.leaderless?.forwardSearchesFor) && cluster.readQuorum === 1;
 }
 
+/** True if a leaderless read repairs only the R replicas that it has read, and waits for no others. */
+export function repairsOnlyReadQuorum({ leaderless }: ClusterConfig): boolean {
+  return leaderless?.readRepair === "blocking" && leaderless.repairQuorum === "read";
+}
+
 /** Undefined unless writes need the leader of the metadata. */
 export function metadataOf(cluster: ClusterConfig): MetadataConfig | undefined {
   return hasLeader(cluster) ? undefined : cluster.metadata;

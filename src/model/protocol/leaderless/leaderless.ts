@@ -47,6 +47,10 @@ export interface LeaderlessConfig {
   readonly forwardSearchesFor?: Micros;
   /** True: without shards, a client sends its requests to each replica in turn, and does not avoid a silent one. */
   readonly rotatingClients?: boolean;
+  /** A peer that is silent for this long counts as down, and a request that needs it is refused. Undefined: never. */
+  readonly declareDownAfter?: Micros;
+  /** Whether blocking read repair waits for a write quorum, which is the default, or repairs only the R replicas read. */
+  readonly repairQuorum?: "write" | "read";
 }
 
 export const DEFAULT_LEADERLESS: LeaderlessConfig = {

@@ -177,6 +177,8 @@ export type ClientAnswer =
   | { readonly kind: "tooFewFollowers" }
   /** The coordinator cannot reach a leader of the metadata. */
   | { readonly kind: "noMetadataLeader" }
+  /** The coordinator knows that too few replicas are up. */
+  | { readonly kind: "unavailable" }
   /** The replica's process has ended, and its machine refuses the connection. */
   | { readonly kind: "refused" }
   /** Too few replicas confirmed the write in time, in a leaderless cluster. The write may still survive. */
@@ -292,6 +294,7 @@ function replyShape(answer: ClientAnswer): MessageShape {
     case "undecided":
       return "redirect";
     case "noMetadataLeader":
+    case "unavailable":
     case "refused":
       return "refused";
   }

@@ -40,6 +40,8 @@ export interface FaultConditions {
   readonly isStarting?: boolean;
   /** With `excludeAfter`: the peers that the replica leaves out of its quorums, if there are any. */
   readonly excluded?: readonly ReplicaId[];
+  /** With `declareDownAfter`: the peers whose gossip does not arrive, if there are any, and when each counts as down. */
+  readonly silentPeers?: readonly { readonly id: ReplicaId; readonly downAt: Micros }[];
 }
 
 export const HEALTHY: FaultConditions = {
@@ -71,6 +73,7 @@ const CONDITION_TRAITS: Readonly<Record<keyof FaultConditions, ConditionTraits>>
   lacksMetadata: { impairsWrites: false, staysWithReplica: false },
   isStarting: { impairsWrites: false, staysWithReplica: false },
   excluded: { impairsWrites: false, staysWithReplica: false },
+  silentPeers: { impairsWrites: false, staysWithReplica: true },
 };
 
 const CONDITION_NAMES = Object.keys(CONDITION_TRAITS).filter(

@@ -21,6 +21,7 @@ const REFUSALS: Partial<Record<MessageRole, string>> = {
   logFull: "had a full log",
   tooFewFollowers: "heard from too few followers",
   noMetadataLeader: "could not reach the metadata's leader",
+  unavailable: "knew that too few replicas were up",
   refused: "was down, and its machine refused the connection",
 };
 

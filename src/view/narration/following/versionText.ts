@@ -39,6 +39,7 @@ const MESSAGE_LABELS: Readonly<Record<Exclude<MessageRole, "answer">, (value: st
   logFull: () => "refused",
   tooFewFollowers: () => "refused",
   noMetadataLeader: () => "refused",
+  unavailable: () => "refused",
   refused: () => "refused",
 };
 

@@ -17,6 +17,7 @@ const ANSWERS: Readonly<Record<ClientAnswer["kind"], readonly [label: string, me
   logFull: ["log is full", "The leader has written nothing, because its log is full."],
   tooFewFollowers: ["too few followers", "The leader has written nothing, because it hears too few followers."],
   noMetadataLeader: ["no metadata", "The coordinator refuses, because it cannot reach the leader of the metadata."],
+  unavailable: ["unavailable", "The coordinator refuses, because it knows that too few replicas are up."],
   refused: ["refused", "The replica is not serving clients. A refusal spares the client the wait for a timeout."],
   undecided: [
     "no quorum",

@@ -18,11 +18,11 @@ export const CONFLICT_RULE_TEXT: Readonly<Record<ConflictRule, string>> = {
 const READ_REPAIR_TEXT: Readonly<Record<ReadRepair, string>> = {
   off: "read repair is off",
   background: "read repair runs in the background",
-  blocking: "reads wait until W replicas have the latest version",
+  blocking: "reads wait for read repair",
 };
 
 export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
-  const { conflictRule, readRepair, hintedHandoff, antiEntropy, antiEntropyInterval } = settings;
+  const { conflictRule, readRepair, hintedHandoff, antiEntropy, antiEntropyInterval, declareDownAfter } = settings;
   return formatList([
     CONFLICT_RULE_TEXT[conflictRule],
     READ_REPAIR_TEXT[readRepair],
@@ -30,6 +30,7 @@ export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
     hintedHandoff ? "hinted handoff is on" : "hinted handoff is off",
     ...(hintedHandoff && settings.hintInterval ? [`hints leave every ${formatDuration(settings.hintInterval)}`] : []),
     ...(settings.forwardSearchesFor ? ["a search that needs one replica is forwarded to a random one"] : []),
+    ...(declareDownAfter ? [`a silent replica counts as down after ${formatDuration(declareDownAfter)}`] : []),
     ...(settings.rotatingClients ? ["clients rotate over the replicas"] : []),
     antiEntropy ? `anti-entropy runs every ${formatDuration(antiEntropyInterval)}` : "anti-entropy is off",
     ...(antiEntropy && settings.repairDelay

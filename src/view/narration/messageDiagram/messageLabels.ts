@@ -15,6 +15,7 @@ const ANSWER_LABELS: Readonly<Record<ClientAnswer["kind"], string>> = {
   logFull: "refused",
   tooFewFollowers: "refused",
   noMetadataLeader: "refused",
+  unavailable: "refused",
   refused: "refused",
   undecided: "no quorum",
 };

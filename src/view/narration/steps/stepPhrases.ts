@@ -55,6 +55,7 @@ const ANSWER_PHRASES: Readonly<Record<ClientAnswer["kind"], string>> = {
   logFull: "a refusal",
   tooFewFollowers: "a refusal",
   noMetadataLeader: "a refusal",
+  unavailable: "a refusal",
   refused: "a connection error",
   undecided: "a timeout error",
 };

@@ -46,6 +46,7 @@ const CAPTIONED_EVENT_KINDS: readonly ClusterEvent["fact"]["kind"][] = [
 const REFUSAL_REASONS: Partial<Record<ClientAnswer["kind"], string>> = {
   tooFewFollowers: "Too few followers answer the leader.",
   noMetadataLeader: "The coordinator cannot reach a leader of the metadata.",
+  unavailable: "The coordinator knows that too few replicas are up.",
   undecided: "Too few replicas confirmed the write in time.",
 };
 

@@ -42,7 +42,7 @@ export function describeReceiptRequest({ clientId, operation }: Receipt): string
  */
 export function describeReceiptReplication(receipt: Receipt, members: readonly ReplicaSummary[]): string {
   const { storedOn, rolledBack, version, outcome } = receipt;
-  if (version === undefined) return `not on any replica's disk${receipt.lacksMetadata ? "" : " yet"}`;
+  if (version === undefined) return `not on any replica's disk${outcome === "failed" ? "" : " yet"}`;
   const replicas = filterVoters(members);
   const holders = replicas.filter(({ replicaId }) => storedOn.includes(replicaId));
   const nonHolders = replicas.filter(

@@ -24,7 +24,8 @@ function fault(
   return isActive ? [{ kind, label, spokenText }] : [];
 }
 
-type WithoutBadge = "clockDrift" | "clockSince" | "extraLatency" | "lacksMetadata" | "isStarting" | "excluded";
+type ViewOfPeers = "lacksMetadata" | "isStarting" | "excluded" | "silentPeers";
+type WithoutBadge = "clockDrift" | "clockSince" | "extraLatency" | ViewOfPeers;
 type DiskBadge = "quarantined" | "lies" | "damaged";
 
 /** All faults of a replica, the most important first. */

@@ -1,0 +1,49 @@
+/**
+ * The failure detector of a leaderless cluster with `declareDownAfter`. Its gossip is computed from the faults, without
+ * messages, so it works in an idle cluster too. A slow or lossy link does not disturb it.
+ */
+import { deepEqual } from "../../base/equality.ts";
+import type { ReplicaId } from "../../base/ids.ts";
+import { addTime, ZERO } from "../../base/units.ts";
+import { isDisconnected } from "../network/network.ts";
+import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import { setConditions } from "./faults.ts";
+import type { ClusterState } from "./state.ts";
+import type { ReplicaRecord } from "./world.ts";
+
+/** A replica that is about to start for the first time has not fallen silent. */
+function isGossiping({ alive, conditions, incarnation }: ReplicaRecord): boolean {
+  return alive ? !conditions.paused : incarnation === 0;
+}
+
+/** The replicas whose gossip gets to `listener`, directly or through other replicas. */
+function listHeardReplicas({ replicas, network }: ClusterState, listener: ReplicaId): readonly ReplicaId[] {
+  const heardIds = [listener];
+  for (const relay of heardIds) {
+    for (const { id } of replicas.filter(isGossiping))
+      if (!heardIds.includes(id) && !isDisconnected(network, id, relay)) heardIds.push(id);
+  }
+  return heardIds;
+}
+
+/**
+ * Tells each replica from when its silent peers count as down. Call this whenever a process or a link has changed.
+ * `announcedId` is a replica that has just announced its shutdown, and therefore counts as down at once.
+ */
+export function reviewGossip(state: ClusterState, announcedId?: ReplicaId): void {
+  const { cluster } = state.config;
+  const timeout = hasLeader(cluster) ? ZERO : (cluster.leaderless?.declareDownAfter ?? ZERO);
+  for (const replica of state.replicas) {
+    const { silentPeers: previousPeers, ...faults } = replica.conditions;
+    if (timeout === ZERO && previousPeers === undefined) continue;
+    const heardIds = listHeardReplicas(state, replica.id);
+    const silentPeers = state.replicas
+      .filter(({ id }) => timeout > ZERO && !heardIds.includes(id))
+      .map(({ id }) => {
+        const downAt = addTime(state.now, id === announcedId ? ZERO : timeout);
+        return previousPeers?.find((peer) => peer.id === id) ?? { id, downAt };
+      });
+    if (!deepEqual(silentPeers, previousPeers ?? []))
+      setConditions(state, replica, silentPeers.length === 0 ? faults : { ...faults, silentPeers });
+  }
+}
