@@ -1,6 +1,6 @@
 // Bulk deletes, backups and restores: their figures, their refusals, and the checkers across a restore.
 import { describe, expect, it } from "vitest";
-import { millis, seconds } from "../../src/base/units.ts";
+import { seconds } from "../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
 import { readHistory } from "../../src/cli/histories/historyFile.ts";
 import { HistoryRecorder } from "../../src/cli/historyRecorder.ts";
@@ -219,13 +219,14 @@ describe("restores among random faults", () => {
     const random = randomRestoreScenario(seed);
     const actions = random.actions.filter((action) => !("only" in action));
     const options = { ...random, actions, cluster: { readPolicy: "linearizable" } };
-    const inPage = replay(compileInputs(options), datasetByName("products"), seconds(8));
+    const inPage = replay(compileInputs(options), datasetByName("products"), compileRun(options).until);
     expect(run(options).report).toMatchObject({ reads: { stale: 0 }, writes: { lost: 0 } });
     expect(monitorOf(inPage.state).answerCounts?.counts.stale).toBe(0);
   });
 
   it.each(listSeeds(caseCount(30, 1)))("cost what the diagram predicts (seed %i)", (seed) => {
-    const start = () => replay(compileInputs(randomRestoreScenario(seed)), datasetByName("products"), millis(7_950));
+    const options = randomRestoreScenario(seed);
+    const start = () => replay(compileInputs(options), datasetByName("products"), compileRun(options).until);
     const { backups, writes } = new BackupRecorder(start().state).result("Tents");
     expect(backups).not.toEqual([]);
     for (const { to, replayed, items, discarded } of [
@@ -244,7 +245,7 @@ describe("restores among random faults", () => {
 
   it.each(listSeeds(caseCount(20, 1)))("give the same hash over channels and after export (seed %i)", async (seed) => {
     const options = randomRestoreScenario(seed);
-    const exported = compileRun(runToScenario(compileInputs(options), { at: seconds(8), speed: 1 }));
+    const exported = compileRun(runToScenario(compileInputs(options), { at: compileRun(options).until, speed: 1 }));
     expect((await runScenarioOverChannels(exported)).report.runHash).toBe(run(options).report.runHash);
   });
 });

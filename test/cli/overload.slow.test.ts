@@ -183,7 +183,7 @@ describe("the overload options", () => {
 
   it.each(listSeeds(caseCount(20, 1)))("give the same hash over channels and after export (seed %i)", async (seed) => {
     const options = randomOverloadScenario(seed);
-    const exported = compileRun(runToScenario(compileInputs(options), { at: seconds(8), speed: 1 }));
+    const exported = compileRun(runToScenario(compileInputs(options), { at: compileRun(options).until, speed: 1 }));
     expect((await runScenarioOverChannels(exported)).report.runHash).toBe(
       runScenario(compileRun(options)).report.runHash,
     );

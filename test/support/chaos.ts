@@ -17,12 +17,16 @@ import { addTime, type Micros, millis, ZERO } from "../../src/base/units.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
 import type { LinkQuality, ReplicationMode } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_NETWORK } from "../../src/model/protocol/config/defaults.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "./faultSpacing.ts";
 
 export interface ChaosOptions {
   readonly replicaCount: number;
   readonly clients: number;
-  /** When the faults stop and recovery starts. */
-  readonly until: Micros;
+  /**
+   * When the faults stop and recovery starts. A fuzzer gives a number of faults, which are spaced widely. A test that
+   * needs an eventful run of a fixed length gives a time, and gets only short waits.
+   */
+  readonly until: Micros | { readonly faults: number };
   /** Also switches among these modes at random. */
   readonly modes?: readonly ReplicationMode[];
 }
@@ -131,10 +135,13 @@ export function chaosCommands(seed: number, options: ChaosOptions): readonly Tim
   const switches = rngStream(seed, StreamKind.faults, 1);
   const handovers = rngStream(seed, StreamKind.faults, 2);
   const commands: TimedCommand[] = [];
+  const isTimed = typeof until === "number";
+  const drawWait = () =>
+    isTimed ? millis(nextBetween(plan.rng, 20, 700)) : drawFaultSpacing(plan.rng, chooseLongestTimeout(seed));
   // The first fault may come before the first election.
-  for (let at = ZERO; ; ) {
-    at = addTime(at, millis(nextBetween(plan.rng, 20, 700)));
-    if (at >= until) break;
+  for (let at = ZERO, faults = 0; ; faults += 1) {
+    at = addTime(at, drawWait());
+    if (isTimed ? at >= until : faults === until.faults) return [...commands, ...recovery(plan, isTimed ? until : at)];
     const command = pickFault(plan);
     if (command !== undefined) commands.push({ at, command });
     if (nextChance(handovers, 0.2)) {
@@ -144,5 +151,4 @@ export function chaosCommands(seed: number, options: ChaosOptions): readonly Tim
       commands.push({ at, command: { kind: "setMode", mode: pick(switches, modes) } });
     }
   }
-  return [...commands, ...recovery(plan, until)];
 }

@@ -1,6 +1,7 @@
 // Seeded random scenarios for clusters with a controller. They use every action, and every fault ends by itself.
 import { majorityOf } from "../../src/base/ids.ts";
 import { ACTION_NAMES, exampleActions, isValid } from "./everyAction.ts";
+import { drawFaultSchedule } from "./faultSpacing.ts";
 import { createPicker, type Pick } from "./seededPicker.ts";
 
 export const CONTROLLER_ACTION_NAMES = [
@@ -15,6 +16,8 @@ export const CONTROLLER_ACTION_NAMES = [
 const STEPS = 16;
 /** Every other step takes the next action in the list, so that consecutive seeds go through all of them. */
 const LISTED_STEPS = STEPS / 2;
+/** The time from the end of the last fault to the end of the scenario. */
+const RECOVERY_MS = 14_000;
 
 function pickFault(pick: Pick, names: readonly string[], isSharded: boolean): object {
   const target = { [isSharded ? "machine" : "replica"]: pick(...names, "leader") };
@@ -41,6 +44,7 @@ export function randomControllerScenario(seed: number, isSharded = seed % 4 === 
   const pick = createPicker(seed, 900);
   const replicas = isSharded ? pick(2, 2, 3) : pick(2, 2, 3, 5);
   const names = Array.from({ length: isSharded ? 4 : replicas }, (_, slot) => `${isSharded ? "m" : "r"}${slot + 1}`);
+  const { slots, endMs } = drawFaultSchedule(seed, STEPS, 100 + pick(0, 7, 210, 800));
   const file = {
     format: "replicascope-scenario",
     version: 1,
@@ -70,20 +74,19 @@ export function randomControllerScenario(seed: number, isSharded = seed % 4 === 
     ...(isSharded && { shards: { count: 2, machines: 4, healAfter: "700ms", by: "nearness" } }),
     network: pick({}, {}, { loss: 0.02, duplication: 0.05, reordering: 0.2 }),
     workload: { embedding: "letters", writesPerSecond: pick(10, 40), readsPerSecond: 15, searchesPerSecond: 2 },
-    until: "20s",
+    until: `${endMs + RECOVERY_MS}ms`,
   };
   const actions: { at: string; do: string }[] = isSharded ? [] : [{ at: "100ms", do: "backup" }];
-  for (let step = 0, at = 100; step < STEPS; step += 1) {
-    at += pick(0, 7, 30, 210, 490, 530, 800);
+  for (const [step, { atMs, lastsMs }] of slots.entries()) {
     const listed = Math.floor(isSharded ? seed / 4 : seed) * LISTED_STEPS + step / 2;
     const name = CONTROLLER_ACTION_NAMES[listed % CONTROLLER_ACTION_NAMES.length];
     const verb =
       name === undefined
         ? pickFault(pick, names, isSharded)
         : { do: name, ...Reflect.get(exampleActions(pick, isSharded), name) };
-    const action = { at: `${at}ms`, ...verb };
+    const action = { at: `${atMs}ms`, ...verb };
     const forms = [
-      { ...action, for: pick("5ms", "60ms", "450ms", "560ms", "900ms", "2s") },
+      { ...action, for: pick("60ms", "450ms", "560ms", `${lastsMs}ms`, `${lastsMs}ms`) },
       action,
       { ...action, shard: "A" },
     ];
@@ -95,7 +98,7 @@ export function randomControllerScenario(seed: number, isSharded = seed % 4 === 
     const valid = forms.find((form) => isValid({ ...file, actions: [...actions, form] }));
     if (valid !== undefined) actions.push(valid);
   }
-  const stop = { at: "10s", do: "randomFaults", fault: "none" };
+  const stop = { at: `${endMs + 1_000}ms`, do: "randomFaults", fault: "none" };
   return { ...file, actions: actions.some((action) => action.do === stop.do) ? [...actions, stop] : actions };
 }
 
@@ -151,29 +154,33 @@ function withMembers(seed: number) {
 /** Like `randomControllerScenario`, but the controller's members share the machines or the zones, and their faults. */
 export function randomMemberScenario(seed: number) {
   const { file, pick, isSharded } = withMembers(seed);
-  const extra = [900, 2_300, 4_100].map((at) => ({
-    at: `${at}ms`,
-    for: pick("60ms", "450ms", "900ms", "2s"),
-    ...pick<object>(
-      { do: "partition", groups: [pick("a", "b")] },
-      { do: pick("crashController", "pauseController"), member: pick(1, 2, 3) },
-      isSharded ? { do: pick("crash", "pause"), zone: pick("a", "b") } : { do: "isolate", replica: "r1" },
-    ),
-  }));
+  const { slots, endMs } = drawFaultSchedule(seed, STEPS, 450);
+  const extra = slots
+    .filter((_, step) => step % 5 === 2)
+    .map(({ atMs }) => ({
+      at: `${atMs}ms`,
+      for: pick("60ms", "450ms", "900ms", "2s"),
+      ...pick<object>(
+        { do: "partition", groups: [pick("a", "b")] },
+        { do: pick("crashController", "pauseController"), member: pick(1, 2, 3) },
+        isSharded ? { do: pick("crash", "pause"), zone: pick("a", "b") } : { do: "isolate", replica: "r1" },
+      ),
+    }));
   const actions: object[] = [];
   for (const action of [...file.actions, ...extra])
     if (isValid({ ...file, actions: [...actions, action] })) actions.push(action);
-  return { ...file, actions, until: "24s" };
+  return { ...file, actions, until: `${endMs + RECOVERY_MS + 4_000}ms` };
 }
 
 /** Some machines fail for good. `hasMajority` is counted from the scenario alone, without asking the model. */
 export function randomLastingOutage(seed: number) {
   const { file, pick, names, members, isSharded } = withMembers(seed);
   const failed = names.filter(() => pick(true, false, false));
-  const actions = failed.map((name) => ({
-    at: `${pick(1_000, 1_000, 1_250, 2_600)}ms`,
+  const { slots, endMs } = drawFaultSchedule(seed, failed.length, 1_000);
+  const actions = slots.map(({ atMs }, index) => ({
+    at: `${pick(1_000, atMs, atMs)}ms`,
     ...pick<object>({ do: "crash", silent: false }, { do: "crash", silent: true }, { do: "pause" }, { do: "isolate" }),
-    [isSharded ? "machine" : "replica"]: name,
+    [isSharded ? "machine" : "replica"]: failed[index],
   }));
   const sites = members === "shared" ? names : members;
   const isolated = actions.flatMap((action, at) => (Reflect.get(action, "do") === "isolate" ? [failed[at]] : []));
@@ -181,7 +188,14 @@ export function randomLastingOutage(seed: number) {
   const shards = "shards" in file && { shards: { ...file.shards, healAfter: undefined } };
   const needed = Reflect.get(controller, "survivorDecides") && sites.length === 2 ? 1 : majorityOf(sites.length);
   return {
-    file: { ...file, ...shards, cluster: { ...file.cluster, controller }, network: {}, actions, until: "12s" },
+    file: {
+      ...file,
+      ...shards,
+      cluster: { ...file.cluster, controller },
+      network: {},
+      actions,
+      until: `${endMs + 10_000}ms`,
+    },
     failed,
     hasMajority: sites.filter((site) => !failed.includes(site)).length >= needed,
     // A member that needs no other decides even on an isolated machine.

@@ -2,6 +2,8 @@
  * A stress run for code that tracks what replicas hold. Random crashes, partitions, wipes, corruption and mode changes
  * force rollbacks, repairs and snapshots.
  */
+
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
@@ -16,7 +18,8 @@ import {
   DEFAULT_WORKLOAD,
 } from "../../src/model/protocol/config/defaults.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
-import { chaosCommands } from "./chaos.ts";
+import { type ChaosOptions, chaosCommands } from "./chaos.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "./faultSpacing.ts";
 import { tinyDataset } from "./tinyDataset.ts";
 import { withMonitor } from "./withMonitor.ts";
 
@@ -37,10 +40,12 @@ export function dataChurnConfig(seed: number): RunConfig {
   };
 }
 
-function extraFaults(seed: number, until: Micros): readonly TimedCommand[] {
+function extraFaults(seed: number, until: Micros, isWide: boolean): readonly TimedCommand[] {
   const rng = rngStream(seed, StreamKind.faults, 11);
   const commands: TimedCommand[] = [];
-  for (let at = seconds(1); at < until; at = addTime(at, millis(300 + randomIntBelow(rng, 900)))) {
+  const drawWait = () =>
+    isWide ? drawFaultSpacing(rng, chooseLongestTimeout(seed)) : millis(300 + randomIntBelow(rng, 900));
+  for (let at = seconds(1); at < until; at = addTime(at, drawWait())) {
     const id = replicaId(1 + randomIntBelow(rng, REPLICAS));
     const kind = randomIntBelow(rng, 3);
     if (kind === 0) commands.push({ at, command: { kind: "wipe", replicaId: id } });
@@ -55,16 +60,17 @@ function extraFaults(seed: number, until: Micros): readonly TimedCommand[] {
 }
 
 /** The fault schedule for `seed`, sorted by time. */
-export function dataChurnCommands(seed: number, until: Micros): readonly TimedCommand[] {
+export function dataChurnCommands(seed: number, until: ChaosOptions["until"]): readonly TimedCommand[] {
   const modes = ["asynchronous", "quorum", "synchronous"] as const;
   const chaos = chaosCommands(seed, { replicaCount: REPLICAS, clients: 3, until, modes });
-  return [...chaos, ...extraFaults(seed, until)].sort((a, b) => a.at - b.at);
+  const extra = extraFaults(seed, assertDefined(chaos.at(-1), "the recovery").at, typeof until !== "number");
+  return [...chaos, ...extra].sort((a, b) => a.at - b.at);
 }
 
 /** Calls `look` about every 10 ms of virtual time. */
 export function runWithDataChurn(
   seed: number,
-  until: Micros,
+  until: ChaosOptions["until"],
   look: (run: InlineRun) => void,
   {
     stepping = "event",
@@ -81,7 +87,8 @@ export function runWithDataChurn(
   const run = withMonitor(new InlineRun({ ...config, cluster }, dataset, stepping));
   const rng = rngStream(seed, StreamKind.faults, 13);
   const commands = [...dataChurnCommands(seed, until)];
-  for (let at = millis(10); at <= until; at = addTime(at, millis(1 + randomIntBelow(rng, 20)))) {
+  const end = assertDefined(commands.at(-1), "the recovery").at;
+  for (let at = millis(10); at <= end; at = addTime(at, millis(1 + randomIntBelow(rng, 20)))) {
     for (let next = commands[0]; next !== undefined && next.at <= at; next = commands[0]) {
       commands.shift();
       run.runUntil(next.at);

@@ -11,6 +11,7 @@ import type { ClusterConfig, RunConfig } from "../../src/model/protocol/config/c
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { VerdictName } from "../../src/model/protocol/guarantees/verdict.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless/leaderless.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "./faultSpacing.ts";
 
 const { items, ...colours } = datasetByName("colours");
 /** Only twelve items, so that operations often race on the same one. */
@@ -28,6 +29,8 @@ export interface LeaderlessRunOptions {
   /** A clock offset for r2, applied from the start. */
   readonly wrongClock?: Micros;
   readonly isCalm?: boolean;
+  /** Keeps the faults close together, for tests that rely on what a known seed does. */
+  readonly hasShortWaits?: boolean;
 }
 
 /** A busy five-replica cluster with W = R = 3. */
@@ -104,7 +107,11 @@ export function runLeaderlessWithFaults(parts: LeaderlessRunOptions): Leaderless
   const { wrongClock: offset } = parts;
   if (offset !== undefined) run.command({ kind: "clock", replicaId: replicaId(2), offset, drift: 0 });
   for (let fault = 0; fault < 5; fault += 1) {
-    run.runFor(millis(150 + randomIntBelow(rng, 500)));
+    run.runFor(
+      parts.hasShortWaits
+        ? millis(150 + randomIntBelow(rng, 500))
+        : drawFaultSpacing(rng, chooseLongestTimeout(parts.seed)),
+    );
     if (parts.isCalm !== true) run.command(anyFault(rng, config.cluster.replicaCount, alive));
   }
   healAndStopWorkload(run);

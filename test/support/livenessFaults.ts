@@ -9,6 +9,7 @@ import { addTime, type Micros, millis, ZERO } from "../../src/base/units.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { pick } from "./chaos.ts";
 import type { ScheduledTestCommand } from "./checkedRuns.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "./faultSpacing.ts";
 
 interface Plan {
   readonly rng: RngState;
@@ -64,7 +65,7 @@ function pickFault(plan: Plan): readonly Command[] {
   return [{ kind: "heal" }];
 }
 
-/** About half of the gaps between faults are under 400 ms, and the rest last up to 6 s. */
+/** Liveness is judged only in quiet periods, so a third of the gaps between faults get up to 6 s more. */
 export function generateLivenessFaults(
   seed: number,
   replicaCount: number,
@@ -78,8 +79,8 @@ export function generateLivenessFaults(
   };
   const commands: ScheduledTestCommand[] = [];
   for (let at = ZERO; ; ) {
-    const brief = randomIntBelow(plan.rng, 2) === 0;
-    at = addTime(at, millis(brief ? nextBetween(plan.rng, 1, 400) : nextBetween(plan.rng, 400, 6_000)));
+    at = addTime(at, drawFaultSpacing(plan.rng, chooseLongestTimeout(seed)));
+    if (randomIntBelow(plan.rng, 3) === 0) at = addTime(at, millis(nextBetween(plan.rng, 400, 6_000)));
     if (at >= until) return commands;
     for (const command of pickFault(plan)) commands.push({ at, command });
   }

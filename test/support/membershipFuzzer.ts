@@ -12,6 +12,7 @@ import { DEFAULT_NETWORK } from "../../src/model/protocol/config/defaults.ts";
 import { compareVersions } from "../../src/model/protocol/item.ts";
 import { allMembersOf, isMajorityOf, voterSetsOf } from "../../src/model/protocol/membership/membership.ts";
 import { pick } from "./chaos.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "./faultSpacing.ts";
 import { MembershipRun, membershipTestConfig } from "./membershipScenarios.ts";
 
 /** Picks the replication mode, read policy, membership options and disk latency from the seed. */
@@ -63,13 +64,18 @@ function anyFault(rng: RngState, state: ClusterState): Command {
 }
 
 /** Injects up to `steps` random commands, then heals every fault and lets the run settle. */
-export function runMembershipFuzz(seed: number, steps = 30, config = randomMembershipConfig(seed)): MembershipRun {
+export function runMembershipFuzz(
+  seed: number,
+  steps = 30,
+  config = randomMembershipConfig(seed),
+  drawWait = (rng: RngState) => drawFaultSpacing(rng, chooseLongestTimeout(seed)),
+): MembershipRun {
   const group = new MembershipRun(config);
   const { run } = group;
   const { state } = run;
   const rng = rngStream(seed, StreamKind.faults, 22);
   for (let step = 0; step < steps; step += 1) {
-    run.runFor(millis(pick(rng, [1, 15, 40, 100, 300, 600])));
+    run.runFor(drawWait(rng));
     const isChange = nextChance(rng, 0.4) && (state.group?.requests.length ?? 0) < 3;
     const command = isChange ? anyChange(rng, state) : anyFault(rng, state);
     if (validateCommand(state, command) === undefined) run.command(command);

@@ -1,7 +1,9 @@
 // Seeded random scenarios that combine overload or restores with crashes and partitions.
+
+import { drawFaultSchedule } from "./faultSpacing.ts";
 import { createPicker, type Pick } from "./seededPicker.ts";
 
-function pickFault(pick: Pick): object {
+function pickFault(pick: Pick, lastsMs: number): object {
   const replica = pick("r1", "r2", "r3");
   const fault = pick<object>(
     { do: "crash", replica },
@@ -9,12 +11,13 @@ function pickFault(pick: Pick): object {
     { do: "isolate", replica },
     { do: "partition", groups: [[replica, "c1"]] },
   );
-  return { ...fault, for: pick("300ms", "900ms", "2s") };
+  return { ...fault, for: `${lastsMs}ms` };
 }
 
-/** A scenario of eight seconds whose searches are close to the cluster's capacity, or beyond it. */
+/** A scenario whose searches are close to the cluster's capacity, or beyond it. */
 export function randomOverloadScenario(seed: number) {
   const pick = createPicker(seed);
+  const { slots, endMs } = drawFaultSchedule(seed, 7, 700);
   const retries = () => ({
     retries: pick(0, 1, 3),
     retryBackoff: pick("0s", "70ms"),
@@ -45,15 +48,15 @@ export function randomOverloadScenario(seed: number) {
       ...{ dataset: "colours", writesPerSecond: 10, readsPerSecond: 15, searchesPerSecond: pick(15, 45) },
       ...{ clientTimeout: "400ms", maxOpen: pick(16, 1_000), ...retries(), ...loadBalancing() },
     },
-    actions: Array.from({ length: 7 }, (_, step) => ({
-      at: `${700 * (step + 1)}ms`,
-      ...pick(pickFault(pick), setting()),
+    actions: slots.map(({ atMs, lastsMs }) => ({
+      at: `${atMs}ms`,
+      ...pick(pickFault(pick, lastsMs), setting()),
     })),
-    until: "8s",
+    until: `${endMs + 2_000}ms`,
   };
 }
 
-/** A scenario of eight seconds with a backup every 700 ms, bulk deletes, and restores to random times. */
+/** A scenario with a backup every 700 ms, bulk deletes, and restores to random times. */
 export function randomRestoreScenario(seed: number) {
   const pick = createPicker(seed);
   const restore = (now: number) => ({
@@ -63,9 +66,10 @@ export function randomRestoreScenario(seed: number) {
     ...pick({}, {}, {}, { only: pick("r1", "r2", "r3") }),
   });
   const deletion = () => ({ do: "deleteCategory", category: "Tents", client: pick("c1", "c2") });
-  const steps = Array.from({ length: 9 }, (_, step) => {
-    const now = 1_000 + 550 * step + pick(0, 13, 200);
-    return { at: `${now}ms`, ...pick(pickFault(pick), pickFault(pick), restore(now), restore(now), deletion()) };
+  const { slots, endMs } = drawFaultSchedule(seed, 9, 1_000);
+  const steps = slots.map(({ atMs, lastsMs }) => {
+    const fault = pickFault(pick, lastsMs);
+    return { at: `${atMs}ms`, ...pick(fault, fault, restore(atMs), restore(atMs), deletion()) };
   });
   // Random reads rarely meet a write, so one product is read and written all the time.
   const hotProduct = [
@@ -90,6 +94,6 @@ export function randomRestoreScenario(seed: number) {
       retries: pick(0, 1),
     },
     actions: [{ every: "700ms", do: "backup", keep: pick(2, 20) }, ...hotProduct, ...steps],
-    until: "8s",
+    until: `${endMs + 2_000}ms`,
   };
 }

@@ -3,7 +3,7 @@
  */
 import { CONTROLLER, replicaId, replicaIds, slotOf } from "../../src/base/ids.ts";
 import { nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
-import { addTime, millis, seconds, ZERO } from "../../src/base/units.ts";
+import { addTime, millis, minTime, seconds, ZERO } from "../../src/base/units.ts";
 import { committedMembers } from "../../src/model/cluster/membership.ts";
 import { liveLeader } from "../../src/model/cluster/world.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
@@ -15,6 +15,7 @@ import type { MachineZone } from "../../src/model/protocol/shards/shards.ts";
 import type { ShardedConfig } from "../../src/model/shards/lazyFactory.ts";
 import type { ShardedRun } from "../../src/model/shards/shardedRun.ts";
 import { pick } from "./chaos.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "./faultSpacing.ts";
 import { assertValidLifecycles, assertValidPlacement } from "./machineChanges.ts";
 import { createMonitoredShardedRun, shardedTestConfig } from "./shardedClusters.ts";
 import { tinyDataset } from "./tinyDataset.ts";
@@ -105,15 +106,18 @@ export function runSelfHealingFuzz(
   look?: (run: ShardedRun) => void,
   wipes = false,
   config = healingConfig(seed),
+  drawWait = (rng: RngState) => drawFaultSpacing(rng, chooseLongestTimeout(seed)),
 ): ShardedRun {
   const run = createMonitoredShardedRun(config, tinyDataset);
   assertValidLifecycles(run);
   const rng = rngStream(seed, StreamKind.faults, 32);
   for (let step = 0; step < steps; step += 1) {
     // Aim half of the commands at a rebuild in progress, if there is one.
-    const [end, isEager] = [addTime(run.at, millis(pick(rng, [30, 300, 800, 1_500]))), nextChance(rng, 0.5)];
-    do run.runUntil(addTime(run.at, millis(30)));
-    while (run.at < end && !(isEager && run.sharded.state.repair.rebuilds.length > 0));
+    const [end, isEager] = [addTime(run.at, drawWait(rng)), nextChance(rng, 0.5)];
+    while (run.at < end) {
+      run.runUntil(minTime(end, addTime(run.at, millis(30))));
+      if (isEager && run.sharded.state.repair.rebuilds.length > 0) break;
+    }
     look?.(run);
     const command = anyFault(rng, run, wipes);
     if (run.sharded.problemOf(command) === undefined) run.command(command);

@@ -27,8 +27,8 @@ export interface SweepOptions {
   /** Rules that differ from the default. */
   readonly rules?: Partial<Rules>;
   readonly workload?: Partial<WorkloadConfig>;
-  /** How long faults are injected. */
-  readonly trouble?: Micros;
+  /** How many faults are injected. */
+  readonly faults?: number;
   /** The deadline for convergence, measured from recovery. */
   readonly within?: Micros;
   /** Switch between these modes while running. */
@@ -148,7 +148,7 @@ export function runSeed(seed: number, options: SweepOptions): SeedOutcome {
   const commands = chaosCommands(seed, {
     replicaCount: config.cluster.replicaCount,
     clients: config.workload.clients,
-    until: options.trouble ?? seconds(6),
+    until: { faults: options.faults ?? 16 },
     modes: options.modes ?? [],
   });
   const watched = new SafetyCheckedRun(config);

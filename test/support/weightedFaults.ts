@@ -5,13 +5,14 @@
 import { assertDefined } from "../../src/base/assert.ts";
 import { type Address, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
 import { nextBetween, nextChance, type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
-import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
+import { addTime, type Micros, maxTime, micros, millis, seconds } from "../../src/base/units.ts";
 import type { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "./faultSpacing.ts";
 
 /** The timing and relative frequency of faults. */
 export interface FaultWeights {
-  /** The range of the gap between faults, in milliseconds. */
+  /** The range of most gaps between faults, in milliseconds. */
   readonly gap: readonly [number, number];
   /** Milliseconds that a bounced replica is down. */
   readonly down?: readonly [number, number];
@@ -242,11 +243,21 @@ function runTo({ run, due }: Plan, at: Micros): void {
   run.runUntil(at);
 }
 
-/** Injects faults until time `until`, or until `enough` returns true. */
+/**
+ * Injects faults until time `until`, or until `enough` returns true. One gap in ten comes from the wide range of all
+ * fuzzers instead of `bias.gap`, and postpones the end, so that it costs no faults.
+ */
 export function injectWeightedFaults(run: InlineRun, bias: FaultWeights, until: Micros, enough: () => boolean): void {
-  const plan: Plan = { run, bias, rng: rngStream(run.state.config.seed, StreamKind.faults, 7), due: [] };
-  while (run.state.now < until && !enough()) {
-    runTo(plan, addTime(run.state.now, millis(nextBetween(plan.rng, bias.gap[0], bias.gap[1]))));
+  const { seed, workload } = run.state.config;
+  const plan: Plan = { run, bias, rng: rngStream(seed, StreamKind.faults, 7), due: [] };
+  const spacing = rngStream(seed, StreamKind.faults, 8);
+  const longestTimeout = maxTime(chooseLongestTimeout(seed), workload.clientTimeout);
+  let end = until;
+  while (run.state.now < end && !enough()) {
+    const usualGap = millis(nextBetween(plan.rng, bias.gap[0], bias.gap[1]));
+    const gap = nextChance(spacing, 0.1) ? drawFaultSpacing(spacing, longestTimeout) : usualGap;
+    end = micros(end + gap - usualGap);
+    runTo(plan, addTime(run.state.now, gap));
     for (const command of commandsOf(plan, pickFaultKind(plan))) run.command(command);
   }
 }

@@ -1,6 +1,7 @@
 // The online and offline linearizability checkers agree on simulated runs.
 import { describe, expect, it } from "vitest";
-import { seconds } from "../../../src/base/units.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
+import { addTime, seconds } from "../../../src/base/units.ts";
 import { checkHistory, type HistoryVerdict } from "../../../src/model/checkers/offlineLinearizability.ts";
 import { pairHistoryEvents } from "../../../src/model/checkers/operationHistory.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -10,11 +11,12 @@ import type { HistoryCheckedRun } from "../../support/historyCheckedRun.ts";
 
 const busy = { writesPerSecond: 30, readsPerSecond: 60 };
 
-/** Eight seconds of random faults, then three of recovery. */
+/** Random faults, then three seconds of recovery. */
 function runWithFaults(seed: number, parts: Omit<CheckedRunOptions, "seed" | "replicas">): HistoryCheckedRun {
   const replicas = seed % 2 === 0 ? 3 : 5;
-  const commands = chaosCommands(seed, { replicaCount: replicas, clients: 3, until: seconds(8) });
-  return runWithCheckers({ seed, replicas, workload: busy, ...parts }, commands, seconds(11));
+  const commands = chaosCommands(seed, { replicaCount: replicas, clients: 3, until: { faults: 22 } });
+  const end = addTime(assertDefined(commands.at(-1), "the recovery").at, seconds(3));
+  return runWithCheckers({ seed, replicas, workload: busy, ...parts }, commands, end);
 }
 
 function checkOffline({ history, initialIds }: HistoryCheckedRun): HistoryVerdict {

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId, logIndex, replicaId, replicaIds, term } from "../../../src/base/ids.ts";
 import { nextBetween, randomIntBelow, rngStream, StreamKind } from "../../../src/base/rng.ts";
-import { addTime, millis, seconds } from "../../../src/base/units.ts";
+import { millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
@@ -12,6 +12,7 @@ import type { ClusterConfig, WorkloadConfig } from "../../../src/model/protocol/
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { caseCount } from "../../support/cases.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "../../support/faultSpacing.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
@@ -175,8 +176,8 @@ describe("random mode switches with crashes, pauses and partitions", () => {
       const workload = { readsPerSecond: 60, writesPerSecond: 40 };
       const run = createRun(seed, { readPolicy: "linearizable" }, workload);
       const ids = replicaIds(3);
-      while (run.state.now < seconds(12)) {
-        run.runUntil(addTime(run.state.now, millis(nextBetween(rng, 1, 600))));
+      for (let step = 0; step < 40; step += 1) {
+        run.runFor(drawFaultSpacing(rng, chooseLongestTimeout(seed)));
         const replica = assertDefined(ids[randomIntBelow(rng, ids.length)], "a replica");
         const choices: readonly Command[] = [
           asynchronous,

@@ -11,6 +11,7 @@ import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { buildReplicaMenu } from "../../../src/view/ui/views/cluster/stage/replicaMenu.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount } from "../../support/cases.ts";
+import { drawFaultSchedule } from "../../support/faultSpacing.ts";
 import { inlineServices } from "../../support/inlineServices.ts";
 import { type ItemWalk, PRODUCT, startWalk } from "../../support/itemWalk.ts";
 import { createPicker } from "../../support/seededPicker.ts";
@@ -125,18 +126,19 @@ function createRandomScenario(seed: number) {
   const leaderless = { mode: "leaderless", writeQuorum: pick(1, 2, 3), readQuorum: pick(1, 2, 3) };
   const isSharded = seed % 5 === 0;
   const cluster = { ...[led, { ...led, controller: {} }, leaderless][seed % 3], fsyncTime: pick("0s", "10ms") };
-  const actions = Array.from({ length: 10 }, (_, step) => {
-    const at = `${200 + step * 600 + pick(0, 7, 130)}ms`;
+  const { slots, endMs } = drawFaultSchedule(seed, 10, 200);
+  const actions = slots.map(({ atMs, lastsMs }, step) => {
+    const at = `${atMs}ms`;
     const replica = pick("r1", "r2", "r3");
     const lag = { do: "lag", replica, delay: pick("300ms", "1s", "3s"), ...(isSharded && { shard: "A" }) };
     const target = isSharded ? { machine: pick("m1", "m2", "m3") } : { replica };
     const fault = step % 2 === 0 ? lag : { do: pick("crash", "pause", "isolate"), ...target };
     return step === 5 && pick(true, false)
       ? { at, do: "wipe", ...target }
-      : { at, ...fault, for: pick("100ms", "900ms", "2500ms") };
+      : { at, ...fault, for: pick("2500ms", `${lastsMs}ms`, `${lastsMs}ms`) };
   });
   const workload = { embedding: "letters", writesPerSecond: 30, readsPerSecond: 30, searchesPerSecond: 2 };
-  const stop = { at: "10s", do: "setRates", writesPerSecond: 0 };
+  const stop = { at: `${endMs + 3_000}ms`, do: "setRates", writesPerSecond: 0 };
   return {
     ...{
       format: "replicascope-scenario",
@@ -145,7 +147,7 @@ function createRandomScenario(seed: number) {
       cluster,
       workload,
       actions: [...actions, stop],
-      until: "25s",
+      until: `${endMs + 18_000}ms`,
     },
     ...(isSharded && { shards: { count: 2, machines: 3 } }),
   };

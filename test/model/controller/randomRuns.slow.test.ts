@@ -20,7 +20,9 @@ import {
   randomLastingOutage,
   randomMemberScenario,
 } from "../../support/controllerFuzzer.ts";
+import { drawFaultSchedule } from "../../support/faultSpacing.ts";
 import { createPicker } from "../../support/seededPicker.ts";
+import { PAUSED_LEADER_REMOVED } from "./regressionScenarios.ts";
 
 const seedsUpTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
@@ -98,19 +100,22 @@ it.each(seedsUpTo(caseCount(500, 2)))("keeps its guarantees and recovers with me
 it.each(seedsUpTo(caseCount(300, 2)))("keeps its guarantees while its options change, seed %i", (seed) => {
   const file = randomControllerScenario(seed);
   const pick = createPicker(seed, 903);
-  const changes = seedsUpTo(6).map((second) => ({
-    at: `${second * 1_000 - pick(0, 130, 410, 770)}ms`,
-    do: "setController",
-    uncleanElection: pick<boolean | string>(true, false, "default"),
-    dropFollowerAfter: pick("0s", "0s", "0s", "300ms"),
-    lease: pick("0s", "400ms", "400ms", "2s"),
-    failsafe: pick(true, false, false),
-  }));
+  const { slots } = drawFaultSchedule(seed, 16, 230);
+  const changes = slots
+    .filter((_, step) => step % 3 === 0)
+    .map(({ atMs }) => ({
+      at: `${atMs + pick(0, 130, 410, 770)}ms`,
+      do: "setController",
+      uncleanElection: pick<boolean | string>(true, false, "default"),
+      dropFollowerAfter: pick("0s", "0s", "0s", "300ms"),
+      lease: pick("0s", "400ms", "400ms", "2s"),
+      failsafe: pick(true, false, false),
+    }));
   runChecked({ ...file, actions: [...file.actions, ...changes] });
 });
 
 it("goes on after removing a leader whose lease expired while it was paused", () => {
-  expectRecovery(randomMemberScenario(444));
+  expectRecovery(PAUSED_LEADER_REMOVED);
 });
 
 it.each(seedsUpTo(caseCount(300, 2)))("fails over if a majority and an eligible replica are left, seed %i", (seed) => {

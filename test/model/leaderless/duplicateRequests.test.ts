@@ -6,6 +6,7 @@ import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { Version } from "../../../src/model/protocol/item.ts";
 import { isLongSuite } from "../../support/cases.ts";
+import { drawFaultSpacing } from "../../support/faultSpacing.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
 
 const SEEDS = Array.from({ length: 4 }, (_, at) => at + 1);
@@ -49,7 +50,7 @@ function countDoubleWrites(seed: number, latest: Micros, trouble: (run: InlineRu
 function restartRandomReplicas(run: InlineRun): void {
   const rng = rngStream(run.state.config.seed, StreamKind.faults, 1);
   for (let turn = 0; turn < 15; turn += 1) {
-    run.runFor(millis(50 + randomIntBelow(rng, 200)));
+    run.runFor(drawFaultSpacing(rng, run.state.config.workload.clientTimeout));
     const id = replicaId(1 + randomIntBelow(rng, 5));
     run.command({ kind: "crash", replicaId: id });
     run.runFor(millis(1));

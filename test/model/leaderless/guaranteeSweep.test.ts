@@ -24,7 +24,9 @@ function findViolatingSeed(
   parts: Omit<LeaderlessRunOptions, "seed">,
 ): number | undefined {
   const seeds = Array.from({ length: 80 }, (_, at) => from + at);
-  return seeds.find((seed) => listViolatedProperties(runLeaderlessWithFaults({ ...parts, seed })).includes(name));
+  return seeds.find((seed) =>
+    listViolatedProperties(runLeaderlessWithFaults({ ...parts, seed, hasShortWaits: true })).includes(name),
+  );
 }
 
 describe("a leaderless cluster", () => {

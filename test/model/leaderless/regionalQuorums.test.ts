@@ -41,7 +41,9 @@ function findViolatingSeed(
   parts: Omit<LeaderlessRunOptions, "seed">,
 ): number | undefined {
   const seeds = Array.from({ length: 60 }, (_, at) => from + at);
-  return seeds.find((seed) => listViolatedProperties(runLeaderlessWithFaults({ ...parts, seed })).includes(name));
+  return seeds.find((seed) =>
+    listViolatedProperties(runLeaderlessWithFaults({ ...parts, seed, hasShortWaits: true })).includes(name),
+  );
 }
 
 describe("regional quorums", () => {

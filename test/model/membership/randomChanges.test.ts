@@ -1,9 +1,12 @@
 // Random membership changes during crashes and partitions, in every mode. The listed seeds are regression cases.
 import { describe, expect, it } from "vitest";
+import type { RngState } from "../../../src/base/rng.ts";
+import { millis } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
 import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { caseCount } from "../../support/cases.ts";
+import { pick } from "../../support/chaos.ts";
 import { findViolationsAtRest, randomMembershipConfig, runMembershipFuzz } from "../../support/membershipFuzzer.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -30,7 +33,8 @@ describe("random membership changes", () => {
   });
 
   it.each([[170, "ends no newcomer that a log names"]])("seed %i: %s", (seed) => {
-    expect(findViolationsAtRest(runMembershipFuzz(seed))).toEqual([]);
+    const drawShortWait = (rng: RngState) => millis(pick(rng, [1, 15, 40, 100, 300, 600]));
+    expect(findViolationsAtRest(runMembershipFuzz(seed, 30, randomMembershipConfig(seed), drawShortWait))).toEqual([]);
   });
 
   it("give one hash event by event, in windows, and in a copy made among the changes", () => {

@@ -78,7 +78,8 @@ it.each(SEEDS)("reports the reference's outage and losses, seed %i", (seed) => {
 it.each(SEEDS.slice(0, caseCount(100, 2)))(
   "reports the reference's outage and losses with a controller, seed %i",
   (seed) => {
-    const { report, shards } = runWithReferences({ ...randomControllerScenario(seed, false), until: "9s" });
+    const file = randomControllerScenario(seed, false);
+    const { report, shards } = runWithReferences(isLongSuite ? file : { ...file, until: "9s" });
     expect.soft(report.unavailableSeconds, "outage").toBeCloseTo(shards[0]?.unavailable ?? -1, 2);
     // The reference forgets restored writes.
     if (!report.backups?.restores) expect.soft(report.writes.lost, "lost").toBe(shards[0]?.losses.sample());
@@ -117,7 +118,11 @@ it("reports the reference's lost writes that were acknowledged after their timeo
     const wipes =
       seed % 2 === 0 || hasRestore
         ? []
-        : ["r1", "r2", "r3"].map((replica, at) => ({ at: `${4_800 + at}ms`, do: "wipe", replica }));
+        : ["r1", "r2", "r3"].map((replica, at) => ({
+            at: `${Number.parseInt(file.until, 10) - 200 + at}ms`,
+            do: "wipe",
+            replica,
+          }));
     const { report, shards } = runWithReferences({ ...file, workload, actions: [...file.actions, ...wipes] });
     if (report.verdicts.ElectionSafety?.holds === false) continue;
     const { lost, lostAfterTimeout } = report.writes;

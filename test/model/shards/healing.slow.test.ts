@@ -1,6 +1,7 @@
 // A sharded cluster replaces lost replicas through membership changes and spreads replicas across zones.
 import { describe, expect, it } from "vitest";
 import { replicaId as m } from "../../../src/base/ids.ts";
+import type { RngState } from "../../../src/base/rng.ts";
 import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
@@ -11,6 +12,7 @@ import { DEFAULT_SHARDS, type ShardsConfig, shardName, zoneOf } from "../../../s
 import { findMissingReplicas } from "../../../src/model/shards/failureDetection.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { caseCount } from "../../support/cases.ts";
+import { pick } from "../../support/chaos.ts";
 import {
   buildZones,
   healAndFindViolations,
@@ -208,13 +210,15 @@ describe("random crashes, partitions and joins with healing enabled", () => {
 
   // Seed 24 wipes the entry that adds a learner from all disks. In seed 55 an election rolls back a promotion.
   it.each([24, 55])("end with three replicas of each shard though wipes have lost writes: seed %i", (seed) => {
-    const faults = healAndFindViolations(runSelfHealingFuzz(seed, 20, undefined, true));
+    const drawShortWait = (rng: RngState) => millis(pick(rng, [30, 300, 810, 1_500]));
+    const run = runSelfHealingFuzz(seed, 20, undefined, true, healingConfig(seed), drawShortWait);
+    const faults = healAndFindViolations(run);
     expect(faults).toEqual([expect.stringContaining("a saved write is lost")]);
   });
 
   it("give the same hash in a run copied during a rebuild", () => {
     let copied = 0;
-    for (const seed of seeds(caseCount(20, 1))) {
+    for (const seed of seeds(caseCount(20, 2))) {
       const run = runSelfHealingFuzz(seed, 12);
       let again: Pick<ShardedRun, "runUntil" | "applyCommand" | "hash"> = new ShardedRun(
         healingConfig(seed),

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { parseScenario, run } from "../../../src/cli/library.ts";
 import { caseCount } from "../../support/cases.ts";
+import { drawFaultSchedule } from "../../support/faultSpacing.ts";
 import { createPicker } from "../../support/seededPicker.ts";
 
 const TENT = "p-082";
@@ -19,14 +20,15 @@ function judge(options: object): ReturnType<typeof run>["report"]["verdicts"] {
 
 function buildRandomRun(seed: number, readPolicy: string, { cluster, shards }: Setup): object {
   const pick = createPicker(seed);
-  const faults = [1, 2, 3, 4].map((second) => ({
-    at: `${second * 1_000 + pick(0, 130, 470)}ms`,
+  const { slots, endMs } = drawFaultSchedule(seed, 6, 1_000);
+  const faults = slots.map(({ atMs, lastsMs }) => ({
+    at: `${atMs}ms`,
     do: pick("crash", "pause", "isolate"),
     ...(shards ? { machine: pick("m1", "m2", "m3") } : { replica: pick("r1", "r2", "r3") }),
-    for: pick("60ms", "400ms", "900ms"),
+    for: `${lastsMs}ms`,
   }));
-  const writes = { at: "500ms", every: "70ms", times: 70, do: "write", client: "c1", id: TENT };
-  const reads = { at: "500ms", every: "25ms", times: 200, do: "read", client: "c2", id: TENT };
+  const writes = { at: "500ms", every: "70ms", do: "write", client: "c1", id: TENT };
+  const reads = { at: "500ms", every: "25ms", do: "read", client: "c2", id: TENT };
   // A sharded cluster cannot read a chosen item, so it needs many random reads and a machine that lags.
   const traffic = shards
     ? { dataset: "colours", clients: 1, writesPerSecond: 60, readsPerSecond: 300 }
@@ -44,6 +46,7 @@ function buildRandomRun(seed: number, readPolicy: string, { cluster, shards }: S
     },
     workload: { dataset: "products", embedding: "letters", searchesPerSecond: 5, ...traffic },
     actions: shards ? faults : [writes, reads, ...faults],
+    until: `${endMs + 1_000}ms`,
   };
 }
 
@@ -55,7 +58,7 @@ describe.each<[string, Setup]>([
 ])("random faults with %s", (_name, setup) => {
   it("make monotonic reads stale, but never make them go back", () => {
     let staleReads = 0;
-    for (let seed = 1; seed <= caseCount(30, 3); seed += 1) {
+    for (let seed = 1; seed <= caseCount(30, 5); seed += 1) {
       const { MonotonicReads, FreshReads } = judge(buildRandomRun(seed, "monotonic", setup));
       expect(MonotonicReads, `seed ${seed}`).toMatchObject({ promised: true, count: 0 });
       staleReads += FreshReads?.count ?? 0;

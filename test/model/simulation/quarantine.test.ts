@@ -2,13 +2,14 @@
 // read and write quorums still overlap.
 import { expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
-import { nextBetween, rngStream, StreamKind } from "../../../src/base/rng.ts";
-import { millis, seconds } from "../../../src/base/units.ts";
+import { rngStream, StreamKind } from "../../../src/base/rng.ts";
+import { addTime, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { caseCount } from "../../support/cases.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "../../support/faultSpacing.ts";
 import { clientFiguresOf } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
@@ -26,7 +27,7 @@ it("quorum reads keep their guarantees when the other reachable replica is stale
     const cluster = { readPolicy: "quorum", initialLeader: r1 } as const;
     const run = withMonitor(new InlineRun(checkedRunConfig({ seed, replicas: 3, cluster, workload }), tinyDataset));
     const rng = rngStream(seed, StreamKind.faults, 5);
-    const pass = () => run.runFor(millis(nextBetween(rng, 20, 800)));
+    const pass = () => run.runFor(addTime(millis(20), drawFaultSpacing(rng, chooseLongestTimeout(seed))));
     pass();
     run.command({ kind: "isolate", replicaId: r3 });
     pass();

@@ -18,7 +18,7 @@ function seedsThatLose(outcomes: readonly { readonly seed: number; readonly lost
 
 describe("below a majority", () => {
   it("asynchronous keeps its guarantees but loses acknowledged writes", () => {
-    const seeds = caseCount(80, 5);
+    const seeds = caseCount(80, 12);
     const outcomes = sweep(6_000, seeds, { ...promised, cluster: { mode: "asynchronous" } }, lostWrites);
     expect(seedsThatLose(outcomes).length).toBeGreaterThan(seeds / 8);
     expect(outcomes.reduce((sum, { undone }) => sum + undone, 0)).toBeGreaterThan(seeds / 4);

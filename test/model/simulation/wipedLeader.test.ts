@@ -1,17 +1,18 @@
 // A cluster that has elected a replica with an empty disk loses its data, but must keep accepting writes.
 import { describe, expect, it } from "vitest";
-import { seconds } from "../../../src/base/units.ts";
+import { millis } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount } from "../../support/cases.ts";
+import { drawFaultSchedule } from "../../support/faultSpacing.ts";
 import { createPicker } from "../../support/seededPicker.ts";
 
-function run(parts: object) {
+function run(parts: object, untilMs = 10_000) {
   let writesResume = false;
   const observer: Observer = {
     fact: ({ at, fact }) => {
-      writesResume ||= fact.kind === "writeAcknowledged" && at > seconds(9);
+      writesResume ||= fact.kind === "writeAcknowledged" && at > millis(untilMs - 1_000);
     },
   };
   const workload = { dataset: "colours", writesPerSecond: 10 };
@@ -19,26 +20,27 @@ function run(parts: object) {
     format: "replicascope-scenario",
     version: 1,
     workload,
-    until: "10s",
+    until: `${untilMs}ms`,
     ...parts,
   });
   const { report } = runScenario(scenario, [observer]);
   return { writesResume, liveness: report.verdicts.Liveness };
 }
 
-function randomWipes(seed: number): object {
+function runRandomWipes(seed: number) {
   const pick = createPicker(seed, 100);
   const replicas = ["r1", "r2", "r3", "r4", "r5"].slice(0, pick(2, 2, 3, 3, 4, 5));
   const wipes = replicas.slice(pick(0, 0, 0, 1, 2)).map((replica) => ({ at: "1s", do: "wipe", replica }));
-  const later = [1_200, 2_000, 2_600, 3_200, 3_800].map((at) => ({
-    at: `${at + pick(0, 30, 100, 250)}ms`,
+  const { slots, endMs } = drawFaultSchedule(seed, 5, 1_200 + pick(0, 30, 100, 250));
+  const later = slots.map(({ atMs, lastsMs }) => ({
+    at: `${atMs}ms`,
     replica: pick(...replicas),
     ...pick<object>(
       { do: "transfer" },
       { do: "transfer" },
       { do: "wipe" },
-      { do: "crash", for: "300ms" },
-      { do: "isolate", for: "340ms" },
+      { do: "crash", for: `${lastsMs}ms` },
+      { do: "isolate", for: `${lastsMs}ms` },
     ),
   }));
   const cluster = {
@@ -48,7 +50,8 @@ function randomWipes(seed: number): object {
     copying: pick("pipelined", "repeated"),
     rules: { preVote: pick(false, true), checkQuorum: pick(false, true) },
   };
-  return { seed, cluster, network: pick({}, { duplication: 0.1, reordering: 0.2 }), actions: [...wipes, ...later] };
+  const network = pick({}, { duplication: 0.1, reordering: 0.2 });
+  return run({ seed, cluster, network, actions: [...wipes, ...later] }, endMs + 6_000);
 }
 
 describe("a replica that was elected with an empty disk", () => {
@@ -69,6 +72,6 @@ describe("a replica that was elected with an empty disk", () => {
 
   it("never blocks writes after random wipes and changes of leader", () => {
     for (let seed = 1; seed <= caseCount(500, 15); seed += 1)
-      expect(run(randomWipes(seed)), `seed ${seed}`).toMatchObject({ writesResume: true, liveness: { holds: true } });
+      expect(runRandomWipes(seed), `seed ${seed}`).toMatchObject({ writesResume: true, liveness: { holds: true } });
   });
 });

@@ -179,13 +179,15 @@ describe("item states", () => {
   it("match the reference under random faults", () => {
     const seen = new Set<ReplicaItemState>();
     const plain = [2, 3, 4, 6].slice(0, caseCount(4, 2)).map((seed) => ({ seed, refreshInterval: undefined }));
-    for (const { seed, refreshInterval } of [...plain, { seed: 2, refreshInterval: seconds(0.3) }]) {
+    const dense = [...plain, { seed: 2, refreshInterval: seconds(0.3) }].map((run) => ({ ...run, until: seconds(6) }));
+    const wide = plain.slice(0, caseCount(4, 0)).map((run) => ({ ...run, until: { faults: 16 } }));
+    for (const { seed, refreshInterval, until } of [...dense, ...wide]) {
       const ledger = new ItemLedger(seed);
       const reader = new Reader();
       let looks = 0;
       runWithDataChurn(
         seed,
-        seconds(6),
+        until,
         (run) => {
           looks += 1;
           if (looks % caseCount(4, 24) !== 0) return;

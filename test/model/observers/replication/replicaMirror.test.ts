@@ -48,6 +48,13 @@ describe("the mirror of a replica", () => {
     },
   );
 
+  it.each(Array.from({ length: caseCount(20, 1) }, (_, index) => index + 1))(
+    "matches after long waits between faults, seed %i",
+    (seed) => {
+      expectMirrored(runWithDataChurn(seed, { faults: caseCount(16, 6) }, expectMirrored));
+    },
+  );
+
   it("matches when sampled rarely with windowed stepping", () => {
     let looks = 0;
     runWithDataChurn(

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, nameOf, type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
+import type { RngState } from "../../../../src/base/rng.ts";
 import {
   nextBetween,
   nextChance,
@@ -23,6 +24,7 @@ import { compareVersions, type Version } from "../../../../src/model/protocol/it
 import type { StepRecord } from "../../../../src/model/protocol/replication/replicaWork.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { runWithDataChurn } from "../../../support/dataChurnRun.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "../../../support/faultSpacing.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig, runLeaderlessWithFaults } from "../../../support/leaderlessRuns.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
@@ -92,21 +94,29 @@ function holdersSeen(run: InlineRun): Map<string, Set<string>> {
 }
 
 describe("the list of replicas that held a lost write", () => {
-  it.each([3, 4].slice(0, caseCount(2, 1)))("is exact under random faults, seed %i", (seed) => {
-    let seen: Map<string, Set<string>> | undefined;
-    let told = 0;
-    runWithDataChurn(seed, seconds(8), (run) => {
-      seen ??= holdersSeen(run);
-      const { truth } = monitorOf(run.state);
-      for (const write of unsettledWrites(truth).filter(({ isLost }) => isLost)) {
-        const { term, logIndex } = write.version;
-        const named = holdersOf(truth, write).map((slot) => nameOf(replicaId(slot + 1)));
-        expect(new Set(named)).toEqual(seen.get(`${term} ${logIndex}`));
-        told += 1;
-      }
-    });
-    expect(told).toBeGreaterThan(0);
-  });
+  const runs = [
+    { seed: 3, until: seconds(8) },
+    { seed: 4, until: seconds(8) },
+    { seed: 4, until: { faults: 24 } },
+  ];
+  it.each(runs.slice(0, caseCount(3, 1)))(
+    "is exact under random faults, seed $seed until $until",
+    ({ seed, until }) => {
+      let seen: Map<string, Set<string>> | undefined;
+      let told = 0;
+      runWithDataChurn(seed, until, (run) => {
+        seen ??= holdersSeen(run);
+        const { truth } = monitorOf(run.state);
+        for (const write of unsettledWrites(truth).filter(({ isLost }) => isLost)) {
+          const { term, logIndex } = write.version;
+          const named = holdersOf(truth, write).map((slot) => nameOf(replicaId(slot + 1)));
+          expect(new Set(named)).toEqual(seen.get(`${term} ${logIndex}`));
+          told += 1;
+        }
+      });
+      expect(told).toBeGreaterThan(0);
+    },
+  );
 
   it("is told in one sentence, of all replicas and of one too", () => {
     const words = (slots: readonly number[], count = 5) =>
@@ -151,7 +161,10 @@ interface Acknowledged {
  * Reference count of losses after every event, by the definition in docs/concepts/leaderless.md. An unacknowledged write counts
  * as still in progress.
  */
-function lossesByTheDocs(seed: number) {
+function lossesByTheDocs(
+  seed: number,
+  drawWait = (rng: RngState) => drawFaultSpacing(rng, chooseLongestTimeout(seed)),
+) {
   const rng = rngStream(seed, StreamKind.faults, 41);
   const saved: Acknowledged[] = [];
   const look = ({ state: { replicas } }: InlineRun) => {
@@ -182,7 +195,7 @@ function lossesByTheDocs(seed: number) {
     const drift = nextChance(rng, 0.5) ? nextFraction(rng) - 0.5 : 0;
     run.command({ kind: "clock", replicaId: id, offset: millis(nextBetween(rng, -2_000, 2_000)), drift });
     if (nextChance(rng, 0.3)) run.command({ kind: "isolate", replicaId: id });
-    run.runFor(millis(nextBetween(rng, 100, 600)));
+    run.runFor(drawWait(rng));
     run.command({ kind: "heal" });
   }
   return { counted: saved.filter(({ isLost }) => isLost).length, reported: monitorOf(run.state).lostWrites };
@@ -196,7 +209,7 @@ describe("losses caused by clock skew", () => {
   });
 
   it("include a write below the stamp of a delete that no disk has any more", () => {
-    const { counted, reported } = lossesByTheDocs(92);
+    const { counted, reported } = lossesByTheDocs(92, (rng) => millis(nextBetween(rng, 100, 600)));
     expect(reported).toBe(counted);
   });
 });
@@ -238,7 +251,7 @@ describe("a write that an older one with a later stamp has replaced", () => {
   // In these seeds, the last version that covers the write is in a hint.
   it.each([58, 144, 146])("is lost once no stored version covers it, seed %i", (seed) => {
     const cluster = { replicaCount: 3, writeQuorum: 2, readQuorum: 1 };
-    const { run, monitor } = runLeaderlessWithFaults({ seed, wrongClock: seconds(2), cluster });
+    const { run, monitor } = runLeaderlessWithFaults({ seed, wrongClock: seconds(2), cluster, hasShortWaits: true });
     const truth = assertDefined(monitor.truth.leaderless, "the truth where nobody leads");
     expect(itemsWritten(truth).flatMap((id) => writesAbsentFrom(truth, run.state.replicas, id))).toEqual([]);
     expect(monitor.lostWrites).toBeGreaterThan(0);

@@ -12,6 +12,7 @@ import { extractFrameState } from "../../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { selectLossFigures } from "../../../../src/view/store/writes/lostWrites.ts";
 import { caseCount } from "../../../support/cases.ts";
+import { chooseLongestTimeout, drawFaultSpacing } from "../../../support/faultSpacing.ts";
 import { captureRunFrame } from "../../../support/narrationChecker.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
@@ -81,7 +82,7 @@ it("divides the loss of writes that every replica had stored", () => {
 it("agrees with the trace, and adds up to the run's totals, under random partitions and switches", () => {
   const MODES = ["asynchronous", "quorum", "synchronous"] as const;
   let lostInAll = 0;
-  for (let seed = 1; seed <= caseCount(40, 4); seed += 1) {
+  for (let seed = 1; seed <= caseCount(40, 6); seed += 1) {
     const run = startRun(seed);
     const [sentIn, answeredIn] = [new Map(), new Map()];
     const [acknowledged, lost, failed]: [string[], string[], string[]] = [[], [], []];
@@ -109,7 +110,7 @@ it("agrees with the trace, and adds up to the run's totals, under random partiti
         ...MODES.map((mode): Command => ({ kind: "setMode", mode })),
       ];
       run.command(assertDefined(choices[randomIntBelow(rng, choices.length)], "a command"));
-      run.runFor(millis(1 + randomIntBelow(rng, 900)));
+      run.runFor(drawFaultSpacing(rng, chooseLongestTimeout(seed)));
       const { modes } = captureRunFrame(run);
       expect(modes.at(-1)?.mode).toBe(run.state.config.cluster.mode);
       for (const one of modes) {
