@@ -47,12 +47,14 @@ export function compareWithDefaults(setup: ClusterSetup): DefaultsComparison {
   const values = readSettings(preset?.database.settings.groups ?? [], config);
   const risks = (preset?.database.riskyDefaults ?? []).filter(({ isSafer }) => isSafer(values, config));
   const texts = risks.flatMap(({ text }) => text ?? []);
-  if (texts.length === 0) return { sentences: [], settings: [] };
-  const sentences = [`This cluster is safer than a default installation, which ${formatList(texts)}.`];
+  const sentences = [
+    ...(texts.length === 0 ? [] : [`This cluster is safer than a default installation, which ${formatList(texts)}.`]),
+    ...risks.flatMap(({ remark }) => remark ?? []),
+  ];
   const riskSettings = risks.flatMap(({ settings = {} }) =>
     Object.entries(settings).map(([key, value]) => ({ key, value })),
   );
-  if (riskSettings.length === 0) return { sentences, settings: [] };
+  if (sentences.length === 0 || riskSettings.length === 0) return { sentences, settings: [] };
 
   // An exported run does not name its preset, which the database's settings need.
   const settingsWithPreset = setup.cluster?.preset

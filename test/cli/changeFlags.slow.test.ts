@@ -38,6 +38,7 @@ it.each([
   'qdrant cluster.settings={"nodes":3,"replication_factor":2}',
   "qdrant nodes=2 shards.zones=2",
   "weaviate nodes=3 RAFT_BOOTSTRAP_EXPECT=1",
+  "weaviate ASYNC_REPLICATION_DISABLED=true",
   "weaviate env.RAFT_BOOTSTRAP_EXPECT=3 replicationConfig.factor=3",
   "weaviate nodes=3 cluster.metadata.voters=1 replicationConfig.factor=1",
   "opensearch index.number_of_replicas=1 shards.machines=2 shards.zones=2",
@@ -45,6 +46,7 @@ it.each([
   "patroni cluster.controller.lease=null",
   'patroni cluster.controller={"members":"shared","client":"sticky"}',
   "cassandra replication_factor={'east':2,'west':1}",
+  "cassandra replication_factor={'east':2,'west':2} consistency=ONE",
   "etcd-on-both cluster.controller.failoverAfter=4s",
 ])("builds the default, and every change before and after it, for %s", (text) => {
   const [source = "", ...sets] = text.split(" ");

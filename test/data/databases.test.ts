@@ -159,7 +159,8 @@ describe("equivalent database settings", () => {
         expect(linesOf("MongoDB", cluster).write.text).toMatch(/^\{ w: .*, j: true \}$/);
         expect(linesOf("Redis", cluster).disk?.text).toBe("CONFIG SET appendonly yes");
         expect(linesOf("Cassandra", cluster).disk?.text).toBe("commitlog_sync: batch");
-        for (const name of ["Qdrant", "Weaviate"]) expect(linesOf(name, cluster).disk?.kind, name).toBe("none");
+        expect(linesOf("Qdrant", cluster).disk?.text).toBe("wait=true");
+        expect(linesOf("Weaviate", cluster).disk?.kind).toBe("none");
       }),
     );
   });

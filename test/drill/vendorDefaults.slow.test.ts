@@ -23,11 +23,29 @@ it("names the settings of each default installation", () => {
     "redis-sentinel": "appendonly=no",
     qdrant: "nodes=3 replication_factor=1",
     weaviate: "nodes=3 factor=1 RAFT_BOOTSTRAP_EXPECT=1",
-    cassandra: "consistency=ONE",
+    cassandra: "consistency=LOCAL_ONE",
     mongodb: "",
     etcd: "",
   });
   expect(compareWithDefaults({})).toEqual({ sentences: [], settings: [] });
+});
+
+it.each([
+  ["QUORUM", 3, true],
+  ["ONE", 3, false],
+  ["LOCAL_ONE", 3, false],
+  ["ONE", { east: 3 }, false],
+  ["QUORUM", { east: 2, west: 2 }, true],
+  ["LOCAL_QUORUM", { east: 2, west: 2 }, true],
+  ["ONE", { east: 2, west: 2 }, true],
+  ["LOCAL_ONE", { east: 2, west: 2 }, false],
+])("names the driver's LOCAL_ONE only if it changes Cassandra at %s with %j", (consistency, replication, differs) => {
+  const atLevel = (level: string): ClusterSetup => ({
+    cluster: { preset: "cassandra", settings: { replication, consistency: level } },
+  });
+  const { sentences, settings } = compareWithDefaults(atLevel(consistency));
+  expect(sentences.some((sentence) => sentence.includes("LOCAL_ONE") && sentence.includes("Node.js"))).toBe(differs);
+  expect(settings).toEqual(differs ? [{ key: "consistency", value: "LOCAL_ONE" }] : []);
 });
 
 const UNSAFE_BY_DEFAULT = ["opensearch", "patroni-sync", "redis-sentinel", "qdrant", "weaviate", "cassandra"] as const;

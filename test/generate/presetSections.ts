@@ -76,6 +76,11 @@ function renderSettings(database: Database): readonly string[] {
           .join(", ") || "nothing",
       ]),
     ),
+    ...rows.flatMap(({ name, inverse }) =>
+      inverse === undefined
+        ? []
+        : `${formatName(inverse.name, inverse.prefix)} sets ${formatName(name)} to the opposite value, and takes ${inverse.format.accepts}. Give only one of the two. ${formatSentence(inverse.precedence)}`,
+    ),
     ...(section === undefined ? [] : [`A name can also start with \`${section}\`.`]),
     formatList(groups.flatMap(({ label, note }) => (note === undefined ? [] : `${label}: ${note}`))),
     ...renderCaveats(database),

@@ -1,4 +1,5 @@
 import { seconds } from "../../base/units.ts";
+import { usesRegionalQuorums } from "../../model/protocol/config/effectiveConfig.ts";
 import { type Database, NO_DOCUMENTED_EQUIVALENT, type TemplatesByQuorum, toSourceList } from "./databaseEntry.ts";
 import { CASSANDRA_SETTINGS } from "./settings/cassandra.ts";
 
@@ -17,6 +18,10 @@ const CASSANDRA_REGION_LEVELS: TemplatesByQuorum = {
   other: { none: "The levels for the local region are one replica and a majority." },
 };
 
+const SNITCH = "endpoint_snitch: GossipingPropertyFileSnitch";
+const SNITCH_CAVEATS =
+  "The default snitch ignores that file. An existing node refuses to start if its dc or rack changes: under the default snitch, they are datacenter1 and rack1.";
+
 export const CASSANDRA: Database = {
   name: "Cassandra",
   version: "5.0 and later",
@@ -24,7 +29,7 @@ export const CASSANDRA: Database = {
   settings: CASSANDRA_SETTINGS,
   disk: {
     set: "commitlog_sync: batch",
-    note: "In cassandra.yaml. The default, periodic, acknowledges a write up to ten seconds before it is on disk.",
+    note: "In cassandra.yaml. Also remove the line commitlog_sync_period, or the node does not start. The default, periodic, acknowledges a write up to ten seconds before it is on disk.",
   },
   read: {
     any: "CONSISTENCY ONE",
@@ -38,15 +43,26 @@ export const CASSANDRA: Database = {
     quorum: CASSANDRA_LEVELS,
   },
   ownRegion: { read: CASSANDRA_REGION_LEVELS },
-  regions: { how: "Give each node its region as dc in cassandra-rackdc.properties." },
+  regions: {
+    set: SNITCH,
+    note: `In cassandra.yaml. Also give each node its region as dc in cassandra-rackdc.properties. ${SNITCH_CAVEATS}`,
+  },
   zones: {
-    how: "Give each node its zone as rack in cassandra-rackdc.properties. NetworkTopologyStrategy then spreads the replicas over the racks.",
+    set: SNITCH,
+    note: `In cassandra.yaml. Also give each node its zone as rack in cassandra-rackdc.properties, so that NetworkTopologyStrategy spreads the replicas over the zones. ${SNITCH_CAVEATS}`,
   },
   riskyDefaults: [
     {
       isSafer: (_, { cluster }) => cluster.writeQuorum > 1,
-      text: "waits for only one copy of a write",
-      settings: { consistency: "ONE" },
+      text: "waits for one copy (LOCAL_ONE in the Node.js driver)",
+      settings: { consistency: "LOCAL_ONE" },
+    },
+    {
+      // At ONE, clients use every data centre. With only one, the two levels are the same.
+      isSafer: (_, { cluster }) =>
+        cluster.writeQuorum === 1 && cluster.regions.length > 1 && !usesRegionalQuorums(cluster),
+      remark: "The Node.js driver’s default is LOCAL_ONE, not ONE.",
+      settings: { consistency: "LOCAL_ONE" },
     },
     { isSafer: () => true, text: "acknowledges writes up to 10 s before they are on disk (not simulated)" },
   ],
@@ -116,7 +132,8 @@ export const CASSANDRA: Database = {
         "A real node is stale for about 8 s longer than the figures say, because peers can forward searches to it before it accepts clients.",
         "A real coordinator stays with one replica for seconds or minutes, so real runs vary more than the seeds. A simulated one draws a replica for each search.",
         "The real driver stays in its local data centre. Simulated clients do so only at LOCAL_ONE and LOCAL_QUORUM, because zones may also be racks.",
-        "The real driver repeats an idempotent request on another node after a timeout, and sends fewer prepared writes to a frozen node. With shards, simulated clients avoid a silent node after one timeout.",
+        "By default, the Node.js driver waits 12 s for an answer, and does not repeat the request after that timeout. The recorded runs instead waited 2 s, and marked every request as idempotent, so that the driver repeated it on another node.",
+        "The real driver sends fewer prepared writes to a frozen node. With shards, simulated clients avoid a silent node after one timeout.",
         "After Unavailable, the real driver tries one more node. A simulated client gives up at once.",
         "A killed node can lose 10 s of hints, and a simulated one only 1.5 s.",
         "A simulated replica keeps at most 10,000 hints, each for three hours. Cassandra instead stops adding hints for a node that has been down for that long.",
@@ -127,6 +144,9 @@ export const CASSANDRA: Database = {
   sources: toSourceList({
     "Dynamo, tunable consistency": "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html",
     "cassandra.yaml": "https://github.com/apache/cassandra/blob/trunk/conf/cassandra.yaml",
+    "StartupChecks.java":
+      "https://github.com/apache/cassandra/blob/cassandra-5.0.9/src/java/org/apache/cassandra/service/StartupChecks.java",
+    "Node.js driver, client-options.js": "https://www.npmjs.com/package/cassandra-driver/v/4.10.0?activeTab=code",
     "SelectStatement.java":
       "https://github.com/apache/cassandra/blob/trunk/src/java/org/apache/cassandra/cql3/statements/SelectStatement.java",
     "StorageService.java":

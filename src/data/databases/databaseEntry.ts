@@ -139,6 +139,8 @@ export interface RiskyDefault {
   readonly isSafer: WarningRule["appliesIf"];
   /** Completes "a default installation, which …". Absent if another entry's text implies it. */
   readonly text?: string;
+  /** A whole sentence in place of `text`, for a default that changes the results without being less safe. */
+  readonly remark?: string;
   /** The assignments that restore the default. Absent if it is not simulated. */
   readonly settings?: SettingValues;
   /** The nodes of that installation, if it has more nodes than copies. By default, the cluster keeps its layout. */

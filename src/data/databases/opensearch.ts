@@ -35,11 +35,11 @@ export const OPENSEARCH: Database = {
   ownRegion: { write: COUNTS_ALL_REGIONS },
   regions: {
     set: "cluster.routing.allocation.awareness.attributes: region",
-    note: "Use this only for nearby regions: even a few milliseconds between machines slow a cluster down.",
+    note: "Also set node.attr.region on each node, because a node without it gets no shards. Use this only for nearby regions: even a few milliseconds between machines slow a cluster down.",
   },
   zones: {
     set: "cluster.routing.allocation.awareness.attributes: zone",
-    note: "Also set node.attr.zone on each node. Otherwise all replicas of a shard can be in one zone.",
+    note: "Also set node.attr.zone on each node, because a node without it gets no shards.",
   },
   controller: { name: "cluster manager", decider: "the cluster manager" },
   cellWarnings: [
@@ -118,13 +118,14 @@ export const OPENSEARCH: Database = {
         "maxLag is fitted to one measurement, in which Linux gave up on a silent connection (tcp_retries2 = 15).",
         "refreshInterval and healAfter are the defaults of refresh_interval and node_left.delayed_timeout.",
         "rejoinTime is fitted to one run, in which a frozen replica answered from its old state for 2 s after it woke.",
-        "The JavaScript client retries three times, and any node forwards a search to any copy that has not been declared down, so each search reaches a random replica. With shards, leastBusy stands for adaptive replica selection.",
+        "OpenSearch’s JavaScript client retries three times, and any node forwards a search to any copy that has not been declared down, so each search reaches a random replica. With shards, leastBusy stands for adaptive replica selection.",
         "The restart time is rounded up from the median start in all recordings, one of which is from a loaded machine.",
       ],
       differences: [
         "The pause after a crash is as short as in an idle cluster. On a busy machine, real writes stopped for up to 3 s, or 8 s if the node was the cluster manager.",
         "The Python client waits 10 s and does not retry after a timeout, so searches that are answered late here fail there.",
-        "The JavaScript client waits 30 s, and avoids a failed node for a minute, but healthy nodes still forward searches to that node until it is declared down. With shards, simulated clients avoid it after one timeout, so fewer searches fail, and none is retried.",
+        "Elasticsearch 9’s JavaScript client has no default timeout, so a search can hang on a frozen node. If you set requestTimeout, it retries after a timeout only with retryOnTimeout.",
+        "OpenSearch’s JavaScript client waits 30 s, and avoids a failed node for a minute, but healthy nodes still forward searches to that node until it is declared down. With shards, simulated clients avoid it after one timeout, so fewer searches fail, and none is retried.",
         "Real replicas can show writes that are not yet acknowledged, and a coordinating node retries writes after a failover.",
         "With refresh=wait_for, the write waits for the refresh. Under the session read policy, the search waits instead.",
         "A rebuild starts a minute after a machine goes silent. OpenSearch starts that minute only once it has noticed the failure.",
@@ -141,6 +142,7 @@ export const OPENSEARCH: Database = {
       "https://www.elastic.co/docs/deploy-manage/distributed-architecture/shard-allocation-relocation-recovery/shard-allocation-awareness",
     "Resilience in larger clusters":
       "https://www.elastic.co/guide/en/elasticsearch/reference/current/high-availability-cluster-design-large-clusters.html",
+    "JavaScript transport": "https://github.com/elastic/elastic-transport-js/blob/v9.0.0/src/Transport.ts",
     "OpenSearch, Python client":
       "https://github.com/opensearch-project/opensearch-py/blob/main/opensearchpy/transport.py",
     "OpenSearch, index document": "https://docs.opensearch.org/latest/api-reference/document-apis/index-document/",

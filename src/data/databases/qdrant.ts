@@ -132,13 +132,14 @@ export const QDRANT: Database = {
   writeTopology: "anybody",
   settings: QDRANT_SETTINGS,
   disk: {
-    none: "By default a write is acknowledged up to 5 s before it is on disk, however many replicas it waits for.",
+    set: "wait=true",
+    note: "Set this on each write (version 1.2 and later), as the JavaScript client’s upsert does by default. With wait=false, the default of the REST API, a write is acknowledged up to 5 s before it is on disk.",
   },
   read: {
     any: "consistency=1",
     session: {
       set: "wait=true",
-      note: "Set this on the write, which then returns once every active replica has applied it. The default is false.",
+      note: "Set this on the write, which then returns once every active replica has applied it. The default of the REST API is false.",
     },
     monotonic: {
       set: "X-Qdrant-Route-Affinity: user-42",
@@ -223,7 +224,7 @@ export const QDRANT: Database = {
         "A real write that finds a peer silent waits up to 30 s more for the consensus, and then fails. With two nodes, the consensus has no majority, so those writes always fail and collections cannot be changed, whereas the simulation acknowledges them.",
         "In a partition between two real nodes, both go on acknowledging writes, and either can lose them. In the simulation, only the node with fewer clients does. A real survivor of a larger cluster also carries on without a majority, but a simulated follower does not.",
         "Qdrant notices a failure only when a write fails, and a recovered leader takes the leadership back.",
-        "Real writes are acknowledged up to 5 s before they are on disk.",
+        "Real writes with wait=false are acknowledged up to 5 s before they are on disk. With wait=true, which the simulation assumes, each replica flushes its log first.",
       ],
     },
   ],
@@ -234,6 +235,7 @@ export const QDRANT: Database = {
     "Python client": "https://github.com/qdrant/qdrant-client/blob/master/qdrant_client/qdrant_client.py",
     "config.yaml": "https://github.com/qdrant/qdrant/blob/master/config/config.yaml",
     "Write-ahead log, segment.rs": "https://github.com/qdrant/qdrant/blob/master/lib/wal/src/segment.rs",
+    "update_worker.rs": `${SOURCE_TREE}/lib/collection/src/update_workers/update_worker.rs`,
     "update.rs": "https://github.com/qdrant/qdrant/blob/master/lib/collection/src/shards/replica_set/update.rs",
     "execute_read_operation.rs":
       "https://github.com/qdrant/qdrant/blob/master/lib/collection/src/shards/replica_set/execute_read_operation.rs",

@@ -12,7 +12,7 @@ export const REDIS: Database = {
   write: { other: "WAITAOF 1 {others} 5000" },
   disk: {
     set: "CONFIG SET appendonly yes",
-    note: "Run this on the master and each replica, and add it to redis.conf. The files are synced once a second, so WAITAOF takes about a second. With appendfsync always, it takes one disk sync.",
+    note: "Run this on the master and each replica, and add it to redis.conf. Without it, WAITAOF fails. The files are synced once a second, so WAITAOF takes about a second. With appendfsync always, it takes one disk sync.",
   },
   read: {
     session: NO_DOCUMENTED_EQUIVALENT,

@@ -131,7 +131,7 @@ export const WEAVIATE: Database = {
         "The preset has repair on. Before version 1.38, it is off unless the collection sets asyncEnabled.",
         "Real repair sends at most 1,000 objects at a time, so a large collection gives wrong answers for longer. While it has objects to send, it repeats every 5 s.",
         "A simulated node that returns counts towards quorums at once. Real nodes take a few seconds to notice it, and searches that need its shards fail while it starts. A restarted node without a vote refused searches for about 4 s, although Raft had a leader.",
-        "The JavaScript client knows one address, waits 30 s for a search and 90 s for a write, and retries five times if the node is unavailable. A node without a replica asks a random one, as shards.routing=random does.",
+        "The JavaScript client knows one address, and waits 30 s for a search and 90 s for a write. If the node is unavailable, it retries a search or insertMany five times, but never a single insert, which uses REST. A node without a replica asks a random one, as shards.routing=random does.",
         "Real reads by id can use a stronger level than searches. Here, one R applies to both, and a larger R corrects hits that Weaviate would return stale.",
         "Real writes have two phases, and abort if too few replicas prepare. A simulated write that fails stays on the replicas that it reached.",
         "The Raft leader, the shrinking quorums and the delay of repair follow version 1.39.0, even with repair off. Older versions may differ.",

@@ -101,7 +101,7 @@ const WRITES: SettingGroup<{ consistency: (typeof LEVELS)[number] }> = {
       otherNames: ["CONSISTENCY", "consistency_level", "consistencyLevel"],
       description: "Replicas that a write waits for.",
       format: oneOfWords(LEVELS),
-      default: "ONE",
+      default: "LOCAL_ONE",
       optionPaths: ["cluster.writeQuorum", "cluster.leaderless.quorumOf"],
       notSimulated: {
         ANY: "A hint alone would acknowledge a write that no replica has. The closest level is ONE.",

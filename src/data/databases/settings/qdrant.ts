@@ -80,6 +80,6 @@ export const QDRANT_SETTINGS: SettingTable = {
     consistency: "Above 1, a search would ask several replicas and keep only the results that they share.",
     update_rate_limit:
       "It would limit the writes in progress on a node. The simulation behaves like a limit of 64, whereas the default depends on the number of cores.",
-    flush_interval_sec: "It would set how many acknowledged writes a power failure can lose.",
+    flush_interval_sec: "It would set how many writes with wait=false a power failure can lose.",
   },
 };

@@ -32,7 +32,7 @@ const FAILOVER: SettingGroup<{ [DOWN_AFTER]: number }> = {
       ],
     },
   },
-  note: "In sentinel.conf. Every failover is an unclean election.",
+  note: "In sentinel.conf. Replace mymaster with the name in your “sentinel monitor” line. Every failover is an unclean election.",
   read: ({ cluster: { controller } }) => {
     if (controller === undefined) return undefined;
     const downAfter = toMillis(controller.failoverAfter);
@@ -79,7 +79,7 @@ const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, numbe
       caveats: [LIMITED_PROTECTION],
     },
   },
-  note: "In redis.conf, on every server.",
+  note: "In redis.conf, on every server. Each setting needs a line of its own, without a comma.",
   read: ({ cluster: { controller } }) => {
     if (controller === undefined) return undefined;
     const { minFollowers = 0, followerTimeout = controller.failoverAfter } = controller;

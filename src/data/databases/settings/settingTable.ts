@@ -30,6 +30,12 @@ export interface Setting<Value extends SettingValue = SettingValue> {
   /** The part of the full name that users may leave out, such as "index.". */
   readonly prefix?: string;
   readonly otherNames?: readonly string[];
+  /** Another name with the opposite sense. Its format gives this setting's value. */
+  readonly inverse?: SettingName & {
+    readonly format: ValueFormat<Value>;
+    /** Which of the two the database follows, as a sentence. */
+    readonly precedence: string;
+  };
   /** Short enough for a hint in the form. It names the unit of a bare number. */
   readonly description: string;
   readonly format: ValueFormat<Value>;
@@ -103,7 +109,9 @@ export interface SettingRow extends Setting {
   readonly name: string;
 }
 
-type SettingName = Pick<SettingRow, "name" | "prefix" | "otherNames">;
+interface SettingName extends Pick<Setting, "prefix" | "otherNames"> {
+  readonly name: string;
+}
 
 interface FixedSetting extends SettingName {
   readonly value: SettingValue;
@@ -128,8 +136,13 @@ function matchesName({ name, prefix = "", otherNames = [] }: SettingName, entere
   );
 }
 
+/** Under its inverse name, a row has the format that reads that name's values. */
 export function findRow({ groups, section }: SettingTable, enteredName: string): SettingRow | undefined {
-  return listRows(...groups).find((row) => matchesName(row, enteredName, section));
+  for (const row of listRows(...groups)) {
+    if (matchesName(row, enteredName, section)) return row;
+    if (row.inverse && matchesName(row.inverse, enteredName)) return { ...row, format: row.inverse.format };
+  }
+  return undefined;
 }
 
 export function findFixed({ fixed = [], section }: SettingTable, enteredName: string): FixedSetting | undefined {

@@ -5,7 +5,7 @@ import { leaderlessConfigOf, metadataOf, usesRegionalQuorums } from "../../../mo
 import { listMemberMachines } from "../../../model/protocol/controller/controllerMembers.ts";
 import { countLevel, defineReplicaCount, defineShardCount, findWriteLevel } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
-import { integerWithUnit, ON_OR_OFF, oneOfWords } from "./settingValues.ts";
+import { integerWithUnit, ON_OR_OFF, oneOfWords, type ValueFormat } from "./settingValues.ts";
 
 const LEVELS = ["ONE", "QUORUM", "ALL"] as const;
 
@@ -81,12 +81,28 @@ const VOTERS: SettingGroup<{ RAFT_BOOTSTRAP_EXPECT: number }> = {
   print: (values) => `RAFT_BOOTSTRAP_EXPECT=${values.RAFT_BOOTSTRAP_EXPECT}`,
 };
 
+/** Weaviate reads every other word as false, even "yes", so such a word is refused as a likely mistake. */
+const DISABLED_FORMAT: ValueFormat<boolean> = {
+  accepts: "true (on, enabled or 1) or false (off, disabled or 0)",
+  parse: (text) => {
+    if (/^(true|on|enabled|1)$/i.test(text)) return { value: false };
+    return /^(false|off|disabled|0)$/i.test(text) ? { value: true } : { problem: `must be ${DISABLED_FORMAT.accepts}` };
+  },
+};
+
 const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
   label: "Repair",
   formSection: "main",
   settings: {
     asyncEnabled: {
       prefix: "replicationConfig.",
+      inverse: {
+        name: "ASYNC_REPLICATION_DISABLED",
+        prefix: "env.",
+        format: DISABLED_FORMAT,
+        precedence:
+          "In Weaviate, ASYNC_REPLICATION_DISABLED=true always stops the repair, and asyncEnabled counts only before version 1.38.",
+      },
       description:
         "Whether replicas repair each other. Before version 1.38, choose false unless you have turned it on.",
       format: ON_OR_OFF,
@@ -98,7 +114,7 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
           source: "https://weaviate.github.io/typescript-client/types/ReplicationConfigUpdate.html",
         },
         {
-          text: "From version 1.38, the server decides asyncEnabled, so you cannot set it on a collection.",
+          text: "From version 1.38, the server decides asyncEnabled, so you cannot set it on a collection. Give ASYNC_REPLICATION_DISABLED the opposite value on every node.",
           source: "https://weaviate.github.io/typescript-client/types/core_src.ReplicationConfig.html",
         },
       ],

@@ -56,8 +56,10 @@ function parseSettings(
     if (preset && (name === NODES.name || findFixed(preset.database.settings, name))) continue;
     const row = preset && findRow(preset.database.settings, name);
     if (row === undefined) return settingProblem(name, explainUnknownSetting(name, preset));
-    if (row.name in explicitValues)
-      return settingProblem(name, `sets "${row.name}" for the second time. Keep only one name.`);
+    if (row.name in explicitValues) {
+      const precedence = row.inverse ? ` ${row.inverse.precedence}` : "";
+      return settingProblem(name, `sets "${row.name}" for the second time. Keep only one name.${precedence}`);
+    }
     const conflictingOption = row.optionPaths.find((path) => readOption(file, path) !== undefined);
     if (conflictingOption !== undefined)
       return settingProblem(name, `sets "${conflictingOption}", which is also given. Keep only one of them.`);

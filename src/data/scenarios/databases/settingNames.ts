@@ -29,7 +29,8 @@ function explainPodCount(preset: Preset | undefined): string {
 }
 
 export function listSettingNames({ database }: Preset): readonly string[] {
-  return [NODES, ...listRows(...database.settings.groups)].map(({ name }) => name);
+  const rows = listRows(...database.settings.groups).flatMap((row) => (row.inverse ? [row, row.inverse] : [row]));
+  return [NODES, ...rows].map(({ name }) => name);
 }
 
 /** Completes a sentence that starts with the setting's name. */

@@ -173,7 +173,7 @@ it.each<[PresetName, RegExp]>([
   ["opensearch", /number_of_shards: 3.*awareness\.attributes: zone/],
   ["qdrant", /shard_number: 3.*Place the replicas/],
   ["weaviate", /desiredCount: 3.*consistency_level=QUORUM.*asyncEnabled: true/],
-  ["cassandra", /NetworkTopologyStrategy', 'replication_factor': 2.*CONSISTENCY QUORUM.*as rack/],
+  ["cassandra", /NetworkTopologyStrategy', 'replication_factor': 2.*CONSISTENCY QUORUM.*GossipingPropertyFileSnitch/],
   ["redis-sentinel", /^(?!.*READONLY).*Place the replicas/],
 ])("exports the size and the placement of %s", (preset, pattern) => {
   const { config } = compile({ preset, replicas: 2 }, { shards: { count: 3, machines: 4, zones: 2 } });

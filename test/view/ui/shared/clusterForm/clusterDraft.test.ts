@@ -11,6 +11,7 @@ import {
   type ClusterDraft,
   draftOfSetup,
   type FieldTexts,
+  fieldOfSetting,
   withText,
 } from "../../../../../src/view/ui/shared/clusterForm/clusterDraft.ts";
 import { type ResolvedDraft, resolveDraft } from "../../../../../src/view/ui/shared/clusterForm/resolveDraft.ts";
@@ -35,6 +36,16 @@ describe("a draft", () => {
       count: 1,
       machines: 3,
     });
+  });
+
+  it("shows ASYNC_REPLICATION_DISABLED in the field asyncEnabled, and replaces it on an edit", () => {
+    const setup: ClusterSetup = { cluster: { preset: "weaviate", settings: { ASYNC_REPLICATION_DISABLED: true } } };
+    const field = fieldOfSetting("asyncEnabled");
+    const repairsAfter = (texts: FieldTexts) =>
+      configOfSetup(assertDefined(edit(setup, texts).setup, "a setup")).cluster.leaderless?.antiEntropy;
+    expect(edit(setup, {}).texts[field]).toBe("false");
+    expect(repairsAfter({ replicas: "5" })).toBe(false);
+    expect(repairsAfter({ [field]: "true" })).toBe(true);
   });
 
   it("lets every Weaviate node vote, unless the voters were chosen", () => {

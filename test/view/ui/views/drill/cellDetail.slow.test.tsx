@@ -73,6 +73,15 @@ it("tests the default installation with one click", async () => {
   expect(screen.queryByRole("button", { name: /^Test the default/ })).toBeNull();
 });
 
+it("names the driver's default level beside Cassandra's results at ONE in two data centres", async () => {
+  const app = await renderApp({ shows: "plain", openTrialPool: createWorkers(0).open });
+  const settings = { replication: { east: 2, west: 2 }, consistency: "ONE" };
+  const drillLink = drillLinkFragment([{ name: "Ours", setup: { cluster: { preset: "cassandra", settings } } }]);
+  act(() => app.store.patchState({ view: "drill", drillLink }));
+  await screen.findByRole("button", { name: /^Test the default/ });
+  expect(screen.getByRole("table")).toHaveTextContent("The Node.js driver’s default is LOCAL_ONE, not ONE.");
+});
+
 it("shows a suggestion's caveat with a link to its source", async () => {
   await renderDrill([{ name: "Ours", setup: { cluster: { preset: "etcd" } }, selected: "leader-isolated" }]);
   await searched();
