@@ -2,11 +2,13 @@
  * The failure detector of a leaderless cluster with `declareDownAfter`. Its gossip is computed from the faults, without
  * messages, so it works in an idle cluster too. A slow or lossy link does not disturb it.
  */
+
 import { deepEqual } from "../../base/equality.ts";
-import type { ReplicaId } from "../../base/ids.ts";
-import { addTime, ZERO } from "../../base/units.ts";
+import type { ClientId, ReplicaId } from "../../base/ids.ts";
+import { addTime, type Micros, ZERO } from "../../base/units.ts";
 import { isDisconnected } from "../network/network.ts";
 import { hasLeader } from "../protocol/config/clusterTraits.ts";
+import { countsAsDown } from "../protocol/replication/step.ts";
 import { setConditions } from "./faults.ts";
 import type { ClusterState } from "./state.ts";
 import type { ReplicaRecord } from "./world.ts";
@@ -24,6 +26,21 @@ function listHeardReplicas({ replicas, network }: ClusterState, listener: Replic
       if (!heardIds.includes(id) && !isDisconnected(network, id, relay)) heardIds.push(id);
   }
   return heardIds;
+}
+
+/** True if a replica that `client` reaches has declared `peer` down, so that it would forward no search to `peer`. */
+export function isDownForClient(
+  { replicas, network }: Pick<ClusterState, "replicas" | "network">,
+  client: ClientId,
+  peer: ReplicaId,
+  at: Micros,
+): boolean {
+  return replicas.some(
+    (replica) =>
+      countsAsDown(replica.conditions, peer, at) &&
+      isGossiping(replica) &&
+      !isDisconnected(network, replica.id, client),
+  );
 }
 
 /**

@@ -53,8 +53,10 @@ export function readRemedies(
   const doQuorumsOverlap =
     findSmallestQuorum(cluster, writeQuorum) + findSmallestQuorum(cluster, cluster.readQuorum) > quorumReplicas.length;
   const wide = doQuorumsOverlap ? [] : overlapRemedy(cluster, quorumReplicas.length);
-  const isRepaired = leaderlessConfigOf(cluster).readRepair === "blocking";
-  if (!wasRead || isRepaired) return wide;
+  const { readRepair, repairQuorum } = leaderlessConfigOf(cluster);
+  // A repair of only the replicas that were read depends on R alone, so the remedies about W + R do not apply.
+  if (wasRead && repairQuorum === "read") return [];
+  if (!wasRead || readRepair === "blocking") return wide;
   // Blocking read repair leaves the write on W replicas. The second read only has to ask one of those.
   if (doQuorumsOverlap) return [{ kind: "blockingRepair", replicas: undefined }];
   return wide.length === 0 ? [] : [{ kind: "blockingRepair", replicas: quorumReplicas.length }];

@@ -1,12 +1,10 @@
 /** With `declareDownAfter`, a coordinator refuses a request for which too few replicas are up, as Cassandra does. */
-import type { Address, ReplicaId } from "../../base/ids.ts";
+
+import type { Address } from "../../base/ids.ts";
 import type { RequestId } from "../protocol/replication/log.ts";
+import { countsAsDown } from "../protocol/replication/step.ts";
 import { hasReadQuorum, hasWriteQuorum, listReadReplicas, listWriteReplicas } from "./quorums.ts";
 import { type StepContext, send } from "./stepContext.ts";
-
-export function isDeclaredDown({ state, at }: StepContext, peer: ReplicaId): boolean {
-  return state.conditions.silentPeers?.some(({ id, downAt }) => id === peer && downAt <= at) === true;
-}
 
 /** Refuses a request, and returns true, if the replicas that count as up cannot form the quorums that it needs. */
 export function refuseIfUnavailable(
@@ -15,9 +13,9 @@ export function refuseIfUnavailable(
   requestId: RequestId,
   needs: { readonly read: boolean; readonly write: boolean },
 ): boolean {
-  const { state } = context;
+  const { state, at } = context;
   if (state.conditions.silentPeers === undefined) return false;
-  const upReplicas = listWriteReplicas(state.config).filter((id) => !isDeclaredDown(context, id));
+  const upReplicas = listWriteReplicas(state.config).filter((id) => !countsAsDown(state.conditions, id, at));
   const isUnavailable =
     (needs.read && !hasReadQuorum(state, listReadReplicas(state.config), upReplicas)) ||
     (needs.write && !hasWriteQuorum(state, upReplicas));

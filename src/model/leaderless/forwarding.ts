@@ -7,7 +7,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { randomIntBelow } from "../../base/rng.ts";
 import { addTime, type Micros, millis, NEVER } from "../../base/units.ts";
 import { forwardsSearches } from "../protocol/config/effectiveConfig.ts";
-import { isDeclaredDown } from "./admission.ts";
+import { countsAsDown } from "../protocol/replication/step.ts";
 import { filterQuorumVoters, hasReadQuorum, listReadReplicas, otherReplicas } from "./quorums.ts";
 import type { LeaderlessState } from "./state.ts";
 import type { StepContext } from "./stepContext.ts";
@@ -43,7 +43,10 @@ export function chooseForwardTarget(context: StepContext): ReplicaId | undefined
   if (!forwardsSearches(state.config)) return undefined;
   const replicas = listReadReplicas(state.config);
   const liveReplicas = filterQuorumVoters(state, replicas, replicas).filter(
-    (id) => !isConvicted(context, id) && !isDeclaredDown(context, id) && hasReadQuorum(state, replicas, [id]),
+    (id) =>
+      !isConvicted(context, id) &&
+      !countsAsDown(state.conditions, id, context.at) &&
+      hasReadQuorum(state, replicas, [id]),
   );
   return liveReplicas.length === 0 ? undefined : liveReplicas[randomIntBelow(state.rng, liveReplicas.length)];
 }

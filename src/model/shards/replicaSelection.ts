@@ -1,9 +1,11 @@
 /** Chooses which replica of each shard receives a client's reads and searches. */
+
 import { assertDefined } from "../../base/assert.ts";
 import { type ClientId, clientSlotOf, type ReplicaId, replicaIds, slotOf } from "../../base/ids.ts";
 import { type RngState, randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import { addTime, type Micros, timeBetween } from "../../base/units.ts";
 import { type ClientState, READS_PER_HEDGE } from "../client/state.ts";
+import { isDownForClient } from "../cluster/gossip.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { linkKey } from "../network/network.ts";
 import type { WorkloadConfig } from "../protocol/config/config.ts";
@@ -32,7 +34,7 @@ interface RoutingContext {
     readonly router: RouterState;
     readonly routing: RoutingState;
   };
-  readonly clusters: readonly Pick<ClusterState, "clients">[];
+  readonly clusters: readonly Pick<ClusterState, "clients" | "replicas" | "network">[];
 }
 
 export function createRouting(seed: number): RoutingState {
@@ -107,12 +109,16 @@ export function chooseReplicas(sharded: RoutingContext, id: ClientId, shards: re
   const { routing } = config.shards;
   const openByMachine = routing === "leastBusy" ? countOpenByMachine(sharded, id) : new Map<MachineId, number>();
   for (const shard of shards) {
-    const client = assertDefined(sharded.clusters[shard], "a shard").clients[clientSlotOf(id)];
+    const cluster = assertDefined(sharded.clusters[shard], "a shard");
+    const client = cluster.clients[clientSlotOf(id)];
     // A command may name a client that does not exist. The shards refuse it, and say why.
     if (client === undefined) return;
     const { homeReplica, readReplica = homeReplica } = client;
     const prompt = routing === "next" ? [] : responsiveReplicas(client, now, config.workload);
-    const replicas = prompt.filter((replica) => machinesOfShard(table, shard)[slotOf(replica)] !== undefined);
+    const replicas = prompt.filter(
+      (replica) =>
+        machinesOfShard(table, shard)[slotOf(replica)] !== undefined && !isDownForClient(cluster, id, replica, now),
+    );
     if (routing === "nearest" && !replicas.includes(homeReplica)) {
       client.readReplica = replicas.find((replica) => replica > readReplica) ?? replicas[0];
     } else if (routing === "random") {

@@ -16,12 +16,12 @@ function play(cluster: object, actions: readonly object[], until = "60s") {
     ...{ format: "replicascope-scenario", version: 1, until, actions, cluster },
     workload: { dataset: "colours", clients: 1 },
   });
-  const { state } = runScenario(scenario, [{ fact: (event) => events.push(event) }]);
+  const { state, report } = runScenario(scenario, [{ fact: (event) => events.push(event) }]);
   const list = (kind: ClusterEvent["fact"]["kind"]) =>
     events.map(({ at, fact }) => ({ ...fact, second: toSeconds(at) })).filter((event) => event.kind === kind);
   const holders = state.replicas.filter(({ disk }) => disk.leaderlessDisk?.versions.has(ITEM)).map(({ id }) => id);
   const hints = state.replicas.flatMap(({ disk }) => disk.leaderlessDisk?.hints ?? []);
-  return { list, holders, hints, verdicts: monitorOf(state).listVerdicts(state) };
+  return { list, holders, hints, report, verdicts: monitorOf(state).listVerdicts(state) };
 }
 
 const write = (second: number) => act(second, "write", "", { id: ITEM, text: "red" });
@@ -128,4 +128,14 @@ describe("blocking read repair", () => {
     expect([names.includes("MonotonicReads"), names.includes("Linearizability")]).toEqual([isGuaranteed, isGuaranteed]);
     expect(names).toContain("FreshReads");
   });
+});
+
+it.each([
+  ["19s", false],
+  ["0s", true],
+])("with shards and declareDownAfter %s, a search in an idle cluster fails: %s", (declareDownAfter, fails) => {
+  const cluster = { ...CASSANDRA, settings: { nodes: 4 }, leaderless: { declareDownAfter } };
+  const searches = act(25, "search", "", { text: "red", every: "2s", times: 8 });
+  const { report } = play(cluster, [act(1, "crash", "", { machine: "m2" }), searches]);
+  expect(report.clients.searches.failed > 0).toBe(fails);
 });

@@ -85,6 +85,11 @@ export function isImpaired(conditions: FaultConditions): boolean {
   return IMPAIRING_CONDITIONS.some((name) => conditions[name] !== HEALTHY[name]);
 }
 
+/** True if the gossip of a replica with these conditions has declared `peer` down by `at`. */
+export function countsAsDown({ silentPeers }: FaultConditions, peer: ReplicaId, at: Micros): boolean {
+  return silentPeers?.some(({ id, downAt }) => id === peer && downAt <= at) === true;
+}
+
 /** An absent condition stays absent, because even an undefined field can change the run hash. */
 export function pickOwnConditions(conditions: FaultConditions): Partial<FaultConditions> {
   const portableNames = CONDITION_NAMES.filter((name) => CONDITION_TRAITS[name].staysWithReplica && name in conditions);
