@@ -29,8 +29,9 @@ export function predictTargets(
   question: ReadQuery,
   askedShards: readonly number[],
 ): readonly (readonly ReplicaId[])[] {
-  const clones = clusters.map(({ clients, config }) => ({
+  const clones = clusters.map(({ clients, config, replicas }) => ({
     config,
+    replicas,
     clients: clients.map((client) => ({ ...client })),
   }));
   chooseReplicas({ state: { ...state, routing: structuredClone(state.routing) }, clusters: clones }, id, askedShards);

@@ -133,7 +133,7 @@ export const CASSANDRA: Database = {
         "A real coordinator stays with one replica for seconds or minutes, so real runs vary more than the seeds. A simulated one draws a replica for each search.",
         "The real driver stays in its local data centre. Simulated clients do so only at LOCAL_ONE and LOCAL_QUORUM, because zones may also be racks.",
         "By default, the Node.js driver waits 12 s for an answer, and does not repeat the request after that timeout. The recorded runs instead waited 2 s, and marked every request as idempotent, so that the driver repeated it on another node.",
-        "The real driver sends fewer prepared writes to a frozen node. With shards, simulated clients avoid a silent node after one timeout.",
+        "The real driver sends fewer prepared writes to a frozen node. With shards, simulated clients avoid a silent node after one timeout, and their reads avoid a crashed one once gossip has declared it down.",
         "After Unavailable, the real driver tries one more node. A simulated client gives up at once.",
         "A killed node can lose 10 s of hints, and a simulated one only 1.5 s.",
         "A simulated replica keeps at most 10,000 hints, each for three hours. Cassandra instead stops adding hints for a node that has been down for that long.",

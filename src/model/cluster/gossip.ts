@@ -4,7 +4,7 @@
  */
 
 import { deepEqual } from "../../base/equality.ts";
-import type { ClientId, ReplicaId } from "../../base/ids.ts";
+import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import { addTime, type Micros, ZERO } from "../../base/units.ts";
 import { isDisconnected } from "../network/network.ts";
 import { hasLeader } from "../protocol/config/clusterTraits.ts";
@@ -28,18 +28,14 @@ function listHeardReplicas({ replicas, network }: ClusterState, listener: Replic
   return heardIds;
 }
 
-/** True if a replica that `client` reaches has declared `peer` down, so that it would forward no search to `peer`. */
-export function isDownForClient(
-  { replicas, network }: Pick<ClusterState, "replicas" | "network">,
-  client: ClientId,
-  peer: ReplicaId,
-  at: Micros,
-): boolean {
-  return replicas.some(
-    (replica) =>
-      countsAsDown(replica.conditions, peer, at) &&
-      isGossiping(replica) &&
-      !isDisconnected(network, replica.id, client),
+/**
+ * True if `peer` has crashed, and a running replica has declared it down. A paused or isolated peer does not count,
+ * because a real driver keeps using it as a coordinator.
+ */
+export function isKnownDead(replicas: readonly ReplicaRecord[], peer: ReplicaId, at: Micros): boolean {
+  return (
+    replicas[slotOf(peer)]?.alive === false &&
+    replicas.some((replica) => isGossiping(replica) && countsAsDown(replica.conditions, peer, at))
   );
 }
 

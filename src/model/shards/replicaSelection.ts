@@ -5,7 +5,7 @@ import { type ClientId, clientSlotOf, type ReplicaId, replicaIds, slotOf } from 
 import { type RngState, randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import { addTime, type Micros, timeBetween } from "../../base/units.ts";
 import { type ClientState, READS_PER_HEDGE } from "../client/state.ts";
-import { isDownForClient } from "../cluster/gossip.ts";
+import { isKnownDead } from "../cluster/gossip.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { linkKey } from "../network/network.ts";
 import type { WorkloadConfig } from "../protocol/config/config.ts";
@@ -34,7 +34,7 @@ interface RoutingContext {
     readonly router: RouterState;
     readonly routing: RoutingState;
   };
-  readonly clusters: readonly Pick<ClusterState, "clients" | "replicas" | "network">[];
+  readonly clusters: readonly Pick<ClusterState, "clients" | "replicas">[];
 }
 
 export function createRouting(seed: number): RoutingState {
@@ -117,7 +117,7 @@ export function chooseReplicas(sharded: RoutingContext, id: ClientId, shards: re
     const prompt = routing === "next" ? [] : responsiveReplicas(client, now, config.workload);
     const replicas = prompt.filter(
       (replica) =>
-        machinesOfShard(table, shard)[slotOf(replica)] !== undefined && !isDownForClient(cluster, id, replica, now),
+        machinesOfShard(table, shard)[slotOf(replica)] !== undefined && !isKnownDead(cluster.replicas, replica, now),
     );
     if (routing === "nearest" && !replicas.includes(homeReplica)) {
       client.readReplica = replicas.find((replica) => replica > readReplica) ?? replicas[0];

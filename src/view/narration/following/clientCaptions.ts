@@ -76,7 +76,11 @@ function narrateRequest(context: CaptionContext, { operation, received, sent }: 
 export function narrateClientStep(context: CaptionContext, step: ClientStep): Story {
   const { operation, received } = step;
   if (operation.outcome === "pending") return narrateRequest(context, step);
-  if (operation.kind === "read") return narrateReadWithReason(context, operation);
+  if (operation.kind === "read") {
+    const caption = narrateReadWithReason(context, operation);
+    const refusal = describeRefusal(received);
+    return refusal === undefined ? caption : createCaption(caption.headline, refusal);
+  }
   const [client, value] = [displayName(operation.clientId), nameVersion(operation.version)];
   const write = findWrite(context.item, operation.version);
   const holdersText =

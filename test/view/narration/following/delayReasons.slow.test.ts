@@ -96,3 +96,11 @@ it("Next step passes a reply that nobody waits for, and the diagram still has it
     { hasArrived: true },
   ]);
 });
+
+it("a coordinator's refusal is why a read fails", async () => {
+  const walk = await startWalk({ cluster: { mode: "leaderless", leaderless: { declareDownAfter: "10ms" } } });
+  for (const id of [r2, r3]) await walk.give({ kind: "crash", replicaId: id });
+  await walk.wait(50);
+  await walk.give({ kind: "read", client: c1, id: PRODUCT, to: r1 });
+  expect(await walk.stepUntil()).toContain("c1's read has failed. r1 knew that too few replicas were up.");
+});
