@@ -32,6 +32,8 @@ describe("after a tombstone has expired", () => {
     write(1, "c1", "red"),
     act(2, fault, "r3", { for: "6s" }),
     write(3, "c1", "blue"),
+    // The acknowledgement is lost, so the last write that has ended is the second value and not the delete.
+    act(4, "cut", "", { from: "r1", to: "c1", for: "1s" }),
     remove(4, "c1"),
     read(11, "c1"),
   ];
