@@ -5,7 +5,11 @@ import { type Micros, toSeconds, ZERO } from "../base/units.ts";
 import type { OptionPath } from "../data/databases/settings/settingTable.ts";
 import { electsLeader, hasLeader } from "../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../model/protocol/config/config.ts";
-import { replicasToAcknowledge, usesWriteQuorum } from "../model/protocol/config/effectiveConfig.ts";
+import {
+  replicasToAcknowledge,
+  usesRegionalQuorums,
+  usesWriteQuorum,
+} from "../model/protocol/config/effectiveConfig.ts";
 import { leaderTimeoutOf } from "../model/protocol/controller/controllerMembers.ts";
 import { mayDegrade, mayDropFollowers } from "../model/protocol/replication/quorumRules.ts";
 import { countGuaranteedCopies } from "../model/protocol/replication/quorumSizes.ts";
@@ -78,6 +82,10 @@ function listQuorumOptions(cluster: ClusterConfig): readonly OptionPath[] {
   return usesWriteQuorum(cluster) ? ["cluster.writeQuorum", "cluster.mode"] : ["cluster.mode"];
 }
 
+function describeShortage(cluster: ClusterConfig): string {
+  return `fewer replicas were left${usesRegionalQuorums(cluster) ? " in the coordinator’s region" : ""}`;
+}
+
 export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) => PhaseWording>> = {
   controllerDown: (context) => ({ label: "without the controller", ...describeNoController(context, "was down") }),
   noControllerMajority: (context) => ({
@@ -143,12 +151,12 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
   }),
   writeQuorum: ({ cluster }) => ({
     label: "with too few replicas for a write",
-    clause: `fewer replicas were left than the ${replicasToAcknowledge(cluster)} that a write waits for`,
+    clause: `${describeShortage(cluster)} than the ${replicasToAcknowledge(cluster)} that a write waits for`,
     options: listQuorumOptions(cluster),
   }),
   readQuorum: ({ cluster }) => ({
     label: "with too few replicas for a read",
-    clause: `fewer replicas were left than the ${cluster.readQuorum} that are read before each write`,
+    clause: `${describeShortage(cluster)} than the ${cluster.readQuorum} that are read before each write`,
     options: ["cluster.readQuorum"],
   }),
   stickyClient: () => ({

@@ -92,6 +92,11 @@ function pickWorst(trials: readonly FailureTrial[], measures: typeof SEVERITY): 
 
 type RunsBySeed = readonly (readonly FailureTrial[])[];
 
+/** A repeat whose writes end early counts only for its searches. */
+export function withMaskedRuns(trial: FailureTrial): readonly FailureTrial[] {
+  return [trial, ...(trial.maskedSearches ?? []).map((searches) => ({ ...trial, searches }))];
+}
+
 /** Of the runs in each of `samples`, the worst figure counts. */
 function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
   const trials = samples.flat();

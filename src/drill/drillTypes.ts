@@ -92,6 +92,8 @@ export interface FailureTrial {
   readonly isFinished: boolean;
   readonly figures: TrialFigures;
   readonly searches: TrialSearches;
+  /** Repeats of this run whose writes end early, and in which damage lasts longer than in `searches`. */
+  readonly maskedSearches?: readonly TrialSearches[];
   readonly initialItems: InitialItems;
   /** False if every wait was ordinary latency, so that the timeline shows no outage either. */
   readonly hasOutage: boolean;

@@ -78,14 +78,16 @@ function blameRestart(outage: Outage): Outage {
 }
 
 interface FailureRun {
-  readonly trial: Omit<FailureTrial, "searches">;
-  /** Continues the run for as long as its searches need. */
-  readonly judgeSearches: () => TrialSearches;
+  readonly trial: FailureTrial;
+  /** The length of the fault from which the trial's searches come. */
+  readonly faultLength: Micros;
+  /** When the writes would have had to end, so as not to overwrite any damage. */
+  readonly maskedAt: readonly Micros[];
   /** True if some shard could not get a leader before the repair. Even a rebuild needs one, so waiting cannot help. */
   readonly wasStuck: boolean;
 }
 
-function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
+function runFailure(task: FailureTask, faultLength: Micros, writesEndAt?: Micros): FailureRun {
   const { setup, failure, zone, absence, leadsController, seed } = task;
   const script = new ScriptedRun(setup, seed);
   const { run, config } = script;
@@ -94,13 +96,14 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const finish = measure(run, isBaseline);
   const explain = measureCauses(run);
   const countItems = measureInitialItems(run);
-  const searches = new SearchTrial(script, task.isThorough);
+  const searchTrial = new SearchTrial(script, task.isThorough);
+  if (writesEndAt !== undefined) script.stopWritesAt(writesEndAt);
   script.wait(chooseFaultTime(config));
   const downtime = ending === "itself" ? restartTimeOf(config.cluster) : faultLength;
   if (!isBaseline) script.wait(chooseRepairDelay(script, addTime(script.now, downtime)));
   const faultAt = script.now;
   const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
-  searches.startProbing();
+  searchTrial.startProbing();
   const playedFailure = play(script, { ...task, faultLength });
   const { about, repair, isolatedClients = [], warning } = playedFailure;
   const fault = { faultLength, isolatedClients };
@@ -117,8 +120,9 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
     ? ` The ${victim === "both" ? secondName : "same"} machine also leads the ${ledGroup}.`
     : "";
   const { title } = nameFailure(failure, { hasLeader: hasLeader(config.cluster) });
-  const presentation = { title, about: `${capitalize(about)}${note}`, view };
-  const conclude = (): FailureRun["trial"] => {
+  const pause = writesEndAt === undefined ? "" : " The writes end early, so that they cannot overwrite the damage.";
+  const presentation = { title, about: `${capitalize(about)}${note}${pause}`, view };
+  const conclude = (): Omit<FailureTrial, "searches"> => {
     const { report, baseline } = finish();
     const verdict = judgeRequests(readRequests(run), report, fault, needsRepair);
     const { outage, losses, obstacles } = explain((client) => !isolatedClients.includes(nameOf(client)));
@@ -143,35 +147,61 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
       ...(warning !== undefined && { warning }),
     };
   };
-  const trial = conclude();
-  const judgeSearches = (): TrialSearches => {
-    const verdict = searches.conclude(trial, task.grace ?? chooseGrace(config));
-    return { ...verdict, scenario: script.toScenario(presentation) };
-  };
-  if (trial.recovery !== "never" || isBaseline || !wasHealthy) return { trial, wasStuck, judgeSearches };
-  // A replica may still be copying its data. If waiting does not help, the shorter run shows the same.
-  script.waitWhile(isStopped, MAX_AWAITED_RECOVERY);
-  return { trial: isStopped() ? trial : conclude(), wasStuck, judgeSearches };
+  let trial = conclude();
+  if (trial.recovery === "never" && !isBaseline && wasHealthy && writesEndAt === undefined) {
+    // A replica may still be copying its data. If waiting does not help, the shorter run shows the same.
+    script.waitWhile(isStopped, MAX_AWAITED_RECOVERY);
+    if (!isStopped()) trial = conclude();
+  }
+  const verdict = searchTrial.conclude(trial, task.grace ?? chooseGrace(config));
+  const searches = { ...verdict, scenario: script.toScenario(presentation) };
+  const maskedAt = isBaseline ? [] : searchTrial.listMaskedTimes(searches);
+  return { trial: { ...trial, searches }, faultLength, maskedAt, wasStuck };
 }
 
-function concludeExtended({ trial, judgeSearches }: FailureRun): FailureTrial {
-  const warning = `Recovery was slow, so the fault was extended to ${toSeconds(trial.faultLength)} s`;
-  return { ...trial, searches: judgeSearches(), warning };
+function runExtended(task: FailureTask, length: Micros): FailureRun {
+  const run = runFailure(task, length);
+  const warning = `Recovery was slow, so the fault was extended to ${toSeconds(length)} s`;
+  return { ...run, trial: { ...run.trial, warning } };
 }
 
-/** If only the repair ends a write outage or wrong answers, a longer run checks whether they would have ended by themselves. */
+/** If only the repair ends an outage, a longer run checks whether it would have ended by itself. */
+function awaitRecovery(task: FailureTask, run: FailureRun, length: Micros): FailureRun {
+  const { trial, wasStuck } = run;
+  const mayWritesResume = trial.recovery === "afterRepair" && !wasStuck;
+  const maySearchesResume =
+    trial.searches.recovery === "afterRepair" && (!wasStuck || trial.searches.causes.outage === "silentReplica");
+  if (length <= trial.faultLength || !(mayWritesResume || maySearchesResume)) return run;
+  const longerRun = runExtended(task, length);
+  const { recovery, searches, warning } = longerRun.trial;
+  if (mayWritesResume && recovery === "alone") return longerRun;
+  if (!maySearchesResume || searches.recovery !== "alone") return run;
+  return { ...longerRun, trial: { ...trial, searches, warning: `${warning} for searches` } };
+}
+
+/** If the same mechanism ends the damage in both runs, no write has hidden it, and only the traffic differs. */
+function revealsDamage(repeat: TrialSearches, original: TrialSearches): boolean {
+  return (["wrongSeconds", "agreementSeconds"] as const).some(
+    (figure) =>
+      (repeat[figure] ?? Infinity) > (original[figure] ?? Infinity) + repeat.graceSeconds &&
+      (repeat[figure] === null || repeat.causes.ending !== original.causes.ending),
+  );
+}
+
+/** Further runs check that a verdict depends neither on a short fault nor on writes that overwrite the damage. */
 export function runFailureTrial(task: FailureTask): FailureTrial {
   const config = configOfSetup(task.setup);
   const restart = FAILURES[task.failure].ending === "restart" ? restartTimeOf(config.cluster) : ZERO;
   const firstRun = runFailure(task, maxTime(task.faultLength, restart));
-  let trial: FailureTrial = { ...firstRun.trial, searches: firstRun.judgeSearches() };
-  const extendedLength = chooseExtendedLength(config, task.faultLength);
-  if (trial.recovery === "afterRepair" && !firstRun.wasStuck && extendedLength > trial.faultLength) {
-    const longerRun = runFailure(task, extendedLength);
-    if (longerRun.trial.recovery === "alone") trial = concludeExtended(longerRun);
-  }
+  let run = awaitRecovery(task, firstRun, chooseExtendedLength(config, task.faultLength));
   const stalenessLength = chooseStalenessLength(config, task.faultLength);
-  if (trial.searches.wrongUntilRepair === undefined || stalenessLength <= trial.faultLength) return trial;
-  const longest = concludeExtended(runFailure(task, stalenessLength));
-  return longest.searches.wrongUntilRepair === undefined ? longest : trial;
+  if (run.trial.searches.wrongUntilRepair !== undefined && stalenessLength > run.faultLength) {
+    const longestRun = runExtended(task, stalenessLength);
+    if (longestRun.trial.searches.wrongUntilRepair === undefined) run = longestRun;
+  }
+  const { trial, faultLength, maskedAt } = run;
+  const maskedSearches = maskedAt
+    .map((at) => runFailure(task, faultLength, at).trial.searches)
+    .filter((searches) => revealsDamage(searches, trial.searches));
+  return maskedSearches.length === 0 ? trial : { ...trial, maskedSearches };
 }

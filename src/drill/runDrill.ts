@@ -1,6 +1,6 @@
 /** Fills in the drill's table. The final table does not depend on the order in which results arrive. */
 import { assert, assertDefined } from "../base/assert.ts";
-import { summarizeCell } from "./cellResult.ts";
+import { summarizeCell, withMaskedRuns } from "./cellResult.ts";
 import { listCellTasks } from "./drillPlan.ts";
 import type { DrillCell, DrillColumn, DrillTable, FailureTask, FailureTrial, TrialRunner } from "./drillTypes.ts";
 import { runBatch } from "./runBatch.ts";
@@ -8,7 +8,7 @@ import { withdrawAgreement } from "./warnedResults.ts";
 
 interface PlannedRun {
   readonly task: FailureTask;
-  trial?: FailureTrial;
+  trials?: readonly FailureTrial[];
 }
 
 interface PlannedCell {
@@ -32,8 +32,8 @@ function planCells(table: DrillTable): readonly PlannedCell[] {
 /** A seed counts only once all its runs have finished. */
 function updateCell(cell: DrillCell, { bySeed }: PlannedCell): DrillCell {
   const finishedTrials = bySeed
-    .filter((runs) => runs.every(({ trial }) => trial !== undefined))
-    .map((runs) => runs.flatMap(({ trial }) => trial ?? []));
+    .filter((runs) => runs.every(({ trials }) => trials !== undefined))
+    .map((runs) => runs.flatMap(({ trials }) => trials ?? []));
   if (finishedTrials.length === 0) return cell;
   return {
     id: cell.id,
@@ -72,7 +72,8 @@ export async function runDrill(
     (trial, position) => {
       assert(trial.kind === "failure", "a failure's task gave another kind of result");
       const { cell, run } = assertDefined(queue[position], "a planned run");
-      run.trial = withdrawAgreement(trial, assertDefined(plan.columns[cell.column], "the cell's column"));
+      const column = assertDefined(plan.columns[cell.column], "the cell's column");
+      run.trials = withMaskedRuns(trial).map((result) => withdrawAgreement(result, column));
       table = recordRun(table, cell);
       onProgress?.(table);
       return "continue";

@@ -3,7 +3,7 @@
  * run takes only commands that were compiled from the scenario, so the finished file repeats it exactly.
  */
 import { assertDefined } from "../base/assert.ts";
-import { addTime, type Micros, micros, seconds, ZERO } from "../base/units.ts";
+import { addTime, type Micros, micros, NEVER, seconds, ZERO } from "../base/units.ts";
 import { datasetByName } from "../data/datasets/dataset.ts";
 import { serializeDuration } from "../data/formats/duration.ts";
 import type { EncodedAction } from "../data/scenarios/actions/actionSchema.ts";
@@ -35,6 +35,7 @@ export class ScriptedRun {
   readonly #file: ScenarioFile;
   readonly #actions: EncodedAction[] = [];
   #now = ZERO;
+  #writesEndAt = NEVER;
   #routine: { at: Micros; readonly interval: Micros; readonly work: () => void } | undefined;
 
   constructor(setup: ClusterSetup, seed: number) {
@@ -52,6 +53,11 @@ export class ScriptedRun {
     this.#routine = { at, interval, work };
   }
 
+  /** Ends the writes, and the reads by id that could repair an item, unless they have ended. Searches go on. */
+  stopWritesAt(at: Micros): void {
+    if (this.#actions.every((action) => action.do !== "setRates")) this.#writesEndAt = at;
+  }
+
   wait(duration: Micros): void {
     const [end, routine] = [addTime(this.#now, duration), this.#routine];
     while (routine !== undefined && routine.at <= end) {
@@ -63,6 +69,12 @@ export class ScriptedRun {
   }
 
   #advanceTo(time: Micros): void {
+    const writesEndAt = this.#writesEndAt;
+    if (writesEndAt <= time) {
+      this.#writesEndAt = NEVER;
+      this.#advanceTo(writesEndAt);
+      this.act({ do: "setRates", writesPerSecond: 0, readsPerSecond: 0 });
+    }
     this.#now = time;
     if (this.run instanceof ShardedRun) runInBatches(this.run, this.#now);
     else this.run.runUntil(this.#now);

@@ -2,6 +2,7 @@
 
 import { clientIds, nameOf } from "../../base/ids.ts";
 import { addTime, type Micros, maxTime, micros, seconds, toSeconds } from "../../base/units.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import { leaderlessConfigOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { Probe } from "../../model/protocol/search/searchRecords.ts";
 import { SearchMeter } from "../../model/report/searchMeter.ts";
@@ -102,6 +103,25 @@ export class SearchTrial {
     };
   }
 
+  /**
+   * The times at which lasting damage may have arisen that later writes then overwrote: the last crash, which can take
+   * hints with it, and the repair. A leader's log needs no such check, because it repairs whatever a write could.
+   */
+  listMaskedTimes({ spans, repairAt, graceSeconds, wrongSeconds }: TrialSearches): readonly Micros[] {
+    const { cluster } = this.#script.config;
+    const { antiEntropy, antiEntropyInterval, hintedHandoff } = leaderlessConfigOf(cluster);
+    const grace = seconds(graceSeconds);
+    if (hasLeader(cluster) || wrongSeconds === null || (antiEntropy && antiEntropyInterval <= grace)) return [];
+    const crashes = spans.flatMap(({ state, from }) => (hintedHandoff && state === "down" ? from : []));
+    const items = this.#meter.read().items.flat();
+    const wasOverwritten = (at: Micros): boolean =>
+      items.some(
+        ({ writes }) =>
+          writes.some(({ sentAt }) => at - grace <= sentAt && sentAt <= at) && writes.some(({ sentAt }) => sentAt > at),
+      );
+    return [...crashes.sort((a, b) => a - b).slice(-1), repairAt].filter(wasOverwritten);
+  }
+
   /** The restart of an only copy is an outage even if it fits between two probes. */
   #findUnprobedRestart({ spans }: SearchVerdict): HiddenOutage | undefined {
     const { cluster } = this.#script.config;
@@ -117,7 +137,7 @@ export class SearchTrial {
     const mustWait = (): boolean => this.#mayChange(conditions, settledAt) || this.#isThorough;
     if (!mustWait()) return;
     // Further writes would overwrite the small collection, and so hide that nothing repairs it.
-    script.act({ do: "setRates", writesPerSecond: 0, readsPerSecond: 0 });
+    script.stopWritesAt(script.now);
     script.waitWhile(mustWait, micros(Math.max(conditions.repairAt + MAX_AWAITED_RECOVERY, settledAt) - script.now));
   }
 

@@ -5,6 +5,7 @@
 
 import { deepEqual, keepIfEqual } from "../../base/equality.ts";
 import type { ReplicaId } from "../../base/ids.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
@@ -73,7 +74,7 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, 
 }
 
 function summarizeClient(
-  { clientId, homeReplica, region, writesTo, openWrite, missedWrite }: ClientFrame,
+  { clientId, homeReplica, believedLeader, region, writesTo, openWrite, missedWrite }: ClientFrame,
   { replicas, disconnectedLinks, config }: Frame,
 ): ClientSummary {
   const isSilent = (id: ReplicaId) =>
@@ -85,6 +86,7 @@ function summarizeClient(
     clientId,
     homeReplica,
     ...(region !== undefined && { region }),
+    ...(!hasLeader(config.cluster) && { believedLeader }),
     strandedOn: hasWrites ? writesTo.find(isSilent) : undefined,
     missedWrite,
   };

@@ -96,6 +96,8 @@ export interface ClientSummary {
   /** The replica beside which the client is drawn, and which it asks first. */
   readonly homeReplica: ReplicaId;
   readonly region?: string;
+  /** Without a leader, the coordinator that the client tries first. */
+  readonly believedLeader?: ReplicaId;
   /** The replica to which the client sends its writes, if it is down or unreachable; undefined when writes arrive. */
   readonly strandedOn: ReplicaId | undefined;
   /** A write by this client that its last answer did not contain; undefined when nothing was missing. */

@@ -2,6 +2,7 @@
 
 import { assert, assertDefined } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
+import { withMaskedRuns } from "../../../src/drill/cellResult.ts";
 import { listCellTasks } from "../../../src/drill/drillPlan.ts";
 import type { DrillColumn, FailureTask, FailureTrial } from "../../../src/drill/drillTypes.ts";
 import { withdrawAgreement } from "../../../src/drill/warnedResults.ts";
@@ -67,7 +68,9 @@ export function runCellTrials(
 
 export function predictCell(column: DrillColumn, cell: TimedCell, seeds: number, hasSearches = false): CellPrediction {
   const trialsByRun = runCellTrials(column, cell, seeds);
-  const searches = trialsByRun.map((trials) => trials.map((trial) => trial.searches));
+  const searches = trialsByRun.map((trials) =>
+    trials.flatMap(withMaskedRuns).map((trial) => withdrawAgreement(trial, column).searches),
+  );
   return {
     writes: summarizePrediction(trialsByRun.map((trials) => trials.map(readVerdict))),
     ...(hasSearches && { searches: summarizePredictedSearches(searches) }),

@@ -1,7 +1,15 @@
-/** Measures the virtual time in which no client could get a write acknowledged, whether or not one is writing. */
+/**
+ * Measures the virtual time in which no client could get a write acknowledged, whether or not one is writing. Regional
+ * quorums are separate, so the time also counts while any region to which a client writes has none.
+ */
+
+import { groupBy } from "../../../base/groupBy.ts";
 import { addTime, type Micros, timeBetween, ZERO } from "../../../base/units.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
+import { usesRegionalQuorums } from "../../protocol/config/effectiveConfig.ts";
+import { filterCoordinators } from "../../protocol/leaderless/clientCoordinators.ts";
+import { findQuorumRegion } from "../../protocol/replication/quorumRules.ts";
 import type { Observer } from "../combineObservers.ts";
 import { WriteAccess } from "../writes/writeAccess.ts";
 
@@ -21,7 +29,7 @@ export class AvailabilityMeter {
     this.#since = cluster.state.now;
     this.#access = new WriteAccess(cluster, (at) => {
       this.#accumulate(at);
-      this.#isAvailable = this.canAcknowledge();
+      this.#isAvailable = this.canAcknowledge() && !this.#lacksRegionalQuorum();
       this.#isServing = this.#isAvailable || this.canServe();
     });
     this.observer = this.#access.observer;
@@ -34,6 +42,19 @@ export class AvailabilityMeter {
       (replica) =>
         this.#access.canServe(replica) && clients.some(({ id }) => this.#access.areConnected(id, replica.id)),
     );
+  }
+
+  #lacksRegionalQuorum(): boolean {
+    const [{ replicas, clients, config }, access] = [this.#state, this.#access];
+    if (!usesRegionalQuorums(config.cluster)) return false;
+    const coordinators = clients.flatMap((client) => {
+      const available = replicas.filter(
+        (replica) => access.isRunning(replica) && access.areConnected(client.id, replica.id),
+      );
+      return filterCoordinators(config.cluster, client, available, ({ id }) => id);
+    });
+    const byRegion = groupBy(coordinators, ({ id }) => findQuorumRegion(config.cluster, id)?.name ?? "");
+    return byRegion.some((local) => !local.some((replica) => access.canServe(replica)));
   }
 
   /** True if a replica could acknowledge a write now, whether or not a client reaches it. */

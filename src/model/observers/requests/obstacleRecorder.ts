@@ -3,11 +3,13 @@ import { assertDefined } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
 import { type ClientId, clientSlotOf, type ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
+import type { ClientState } from "../../client/state.ts";
 import { isDisconnectNoticed } from "../../cluster/controllerFacts.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import { silenceTimeoutOf } from "../../protocol/config/effectiveConfig.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
+import { filterCoordinators } from "../../protocol/leaderless/clientCoordinators.ts";
 import type { OutagePhase, PhaseKind, TimeSpan } from "../../protocol/requests/causes.ts";
 import { combineObservers, type Observer } from "../combineObservers.ts";
 import { WriteAccess } from "../writes/writeAccess.ts";
@@ -69,7 +71,7 @@ export class ObstacleRecorder {
       reach: { serving: [], servingSince: state.now, answering: [] },
     }));
     this.#access = new WriteAccess(cluster, (at) => {
-      for (const { id } of state.clients) this.#review(id, at);
+      for (const client of state.clients) this.#review(client, at);
     });
     const ownObserver: Observer = {
       client: (id, { at }) => this.#record(id, at),
@@ -118,11 +120,13 @@ export class ObstacleRecorder {
     waitEndings.push({ at, replica, kind: endingKind, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
   }
 
-  #review(client: ClientId, at: Micros): void {
-    const [state, access, record] = [this.#state, this.#access, this.#recordOf(client)];
-    const connectedReplicas = state.replicas.filter(({ id }) => access.areConnected(client, id));
+  #review(client: ClientState, at: Micros): void {
+    const [state, access, record] = [this.#state, this.#access, this.#recordOf(client.id)];
+    const connectedReplicas = state.replicas.filter(({ id }) => access.areConnected(client.id, id));
     const reachableReplicas = connectedReplicas.filter((replica) => access.isRunning(replica));
-    const servingIds = reachableReplicas.filter((replica) => access.canServe(replica)).map(({ id }) => id);
+    const coordinators = filterCoordinators(state.config.cluster, client, reachableReplicas, ({ id }) => id);
+    const ableIds = reachableReplicas.filter((replica) => access.canServe(replica)).map(({ id }) => id);
+    const servingIds = coordinators.some(({ id }) => ableIds.includes(id)) ? ableIds : [];
     for (const { id } of reachableReplicas) this.#endAbsence(record, id, at, "replicaRestart");
     record.reach = {
       serving: servingIds,
@@ -131,13 +135,13 @@ export class ObstacleRecorder {
         .filter((replica) => reachableReplicas.includes(replica) || (!replica.alive && replica.refusesConnections))
         .map(({ id }) => id),
     };
-    record.obstacles = servingIds.length > 0 ? [] : findClusterObstacles(state, access, reachableReplicas);
+    record.obstacles = servingIds.length > 0 ? [] : findClusterObstacles(state, access, coordinators);
     for (const { kind, replica } of record.obstacles) {
       this.#kinds.add(kind);
       if (replica === undefined || record.absences.has(replica)) continue;
       record.absences.set(replica, { since: at, isAnnounced: isDisconnectNoticed(state, replica) });
     }
-    this.#record(client, at);
+    this.#record(client.id, at);
   }
 
   #record(id: ClientId, at: Micros): void {

@@ -1,7 +1,7 @@
 /** Stories about a leaderless cluster in which replicas are unavailable or writes miss their quorum. */
 
 import { capitalize } from "../../../base/formatText.ts";
-import { rotatesAllRequests } from "../../../model/protocol/config/effectiveConfig.ts";
+import { rotatesAllRequests, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { formatList } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
@@ -42,7 +42,7 @@ function explainWriteFailure({ config, health }: StoryContext, { bestCoordinator
   if (health.inputs.metadata?.connected.includes(bestCoordinator.replicaId) === false)
     return `${replicaName} refuses writes, because it cannot reach the metadata's leader.${shrunken ? ` Elsewhere, W has shrunk to ${shrunken}.` : ""}`;
   if (bestCoordinator.availableCopies < writeQuorum) {
-    return `A write needs ${formatReplicaCount(writeQuorum)}, and ${replicaName} ${bestCoordinator.availableCopies === 0 ? "cannot write to any" : `can only write to ${spellNumber(bestCoordinator.availableCopies)}`}.`;
+    return `A write needs ${formatReplicaCount(writeQuorum)}${usesRegionalQuorums(config) ? " in one region" : ""}, and ${replicaName} ${bestCoordinator.availableCopies === 0 ? "cannot write to any" : `can only write to ${spellNumber(bestCoordinator.availableCopies)}`}.`;
   }
   return `A write must first read from ${formatReplicaCount(readQuorum)}, but ${replicaName} reaches only ${spellNumber(bestCoordinator.respondingCount)}.`;
 }

@@ -1,6 +1,7 @@
 /** Determines which clients can write in a leaderless cluster. */
 
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
+import { filterCoordinators } from "../../../model/protocol/leaderless/clientCoordinators.ts";
 import { type QuorumRules, tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
@@ -24,7 +25,7 @@ interface Coordinator {
 
 export interface ClientAvailability {
   readonly clientId: ClientId;
-  /** The best coordinator that the client can reach, if any. */
+  /** The best of the coordinators that the client will use, if it reaches any. */
   readonly bestCoordinator: Coordinator | undefined;
   readonly canWrite: boolean;
   /** True if the client's own replica is unreachable, so that it must use another. */
@@ -50,18 +51,19 @@ function assessCoordinator(
 function assessClient(
   health: ClusterHealth,
   coordinators: readonly Coordinator[],
-  { clientId, homeReplica }: ClientSummary,
+  client: ClientSummary,
 ): ClientAvailability {
-  const { inputs } = health;
+  const [{ inputs, config }, { clientId, homeReplica }] = [health, client];
   const reachableCoordinators = coordinators.filter(({ replicaId }) =>
     isConnected(inputs.disconnectedLinks, clientId, replicaId),
   );
-  const writableCoordinator = reachableCoordinators.find(({ canWrite }) => canWrite);
+  const usedCoordinators = filterCoordinators(config, client, reachableCoordinators, ({ replicaId }) => replicaId);
+  const writableCoordinator = usedCoordinators.find(({ canWrite }) => canWrite);
   return {
     clientId,
     bestCoordinator:
       writableCoordinator ??
-      reachableCoordinators.toSorted(
+      usedCoordinators.toSorted(
         (a, b) => b.availableCopies - a.availableCopies || b.respondingCount - a.respondingCount,
       )[0],
     canWrite: writableCoordinator !== undefined,
@@ -84,7 +86,7 @@ export function canAllCoordinateWrites(health: ClusterHealth): boolean {
   );
 }
 
-/** Determines for each client whether it can write through any replica that it reaches. */
+/** Determines for each client whether it can write through a coordinator that it will use. */
 export function assessClientAvailability(health: ClusterHealth, rules?: QuorumRules): readonly ClientAvailability[] {
   const coordinators = health.liveReplicas
     .filter(isResponsive)

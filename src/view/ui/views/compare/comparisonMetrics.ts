@@ -228,7 +228,7 @@ export const METRIC_NOTES: readonly string[] = [
   "Latency: the time from a client’s first attempt to the response. Write latency covers acknowledged writes, and read latency covers answered reads and searches. A column that failed far more requests than another is not marked as best on latency or stale reads.",
   "Stale reads: reads and searches that missed or contradicted an earlier acknowledged write, or returned a deleted item.",
   "Lost: an acknowledged write that the leader lacks, that a new leader has overwritten, or that is no longer on any disk. Missing: no running replica has the write at the end, but it will return when a replica that has it restarts. Writes that a restore discards are counted separately.",
-  "Outage: the time from a client’s request until its next success. In a healthy cluster, the longest outage is about one request’s latency. Time without a write quorum: no replica that accepted writes from a client could reach as many replicas as the mode requires.",
+  "Outage: the time from a client’s request until its next success. In a healthy cluster, the longest outage is about one request’s latency. Time without a write quorum: no replica that accepted writes from a client could reach as many replicas as the mode requires. With regional quorums, one region without a quorum is enough, if a client writes to it.",
   "Unsuccessful or failed: the request timed out, was refused or was skipped. A write that timed out has an unknown outcome, unless it was acknowledged later. Skipped: the request was never sent, because its client had too many requests in flight.",
   "Search recall: the fraction of the true nearest neighbours that a running replica finds for a fixed set of queries, measured once per simulated second.",
 ];
