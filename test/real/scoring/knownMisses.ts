@@ -234,7 +234,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "A fault of 10 s is too short for Cassandra's forwarded searches",
     explanation:
-      "More than half of the searches fail for that long, so with some seeds one client's last three do, which counts as an outage until the repair. The drill's own faults last 20 s. After the isolation, the real hints also came about 6 s sooner.",
+      "More than half of the searches fail for that long, so with some seeds one client's last three do. The drill then extends the fault, and its times come from the longer one. Its own faults last 20 s. After the isolation, the real hints also came about 6 s sooner.",
     searches: ["cassandra-defaults: leader-pause", "cassandra-defaults: leader-isolated"],
   },
   {
@@ -246,7 +246,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "Cassandra refuses a write that cannot reach its level",
     explanation:
-      "If gossip knows that too few replicas are up, the write is stored nowhere. A simulated write that fails stays on the replicas that it reached, so the replicas differ until the hints arrive.",
+      "If gossip knows that too few replicas are up, the write is stored nowhere. A simulated write that fails before its coordinator knows this stays on the replicas that it reached, so the replicas differ until the hints arrive.",
     searches: ["cassandra-all: rolling-restart"],
   },
 ];
