@@ -77,3 +77,13 @@ it.each<[string, ClusterSetup]>([
   expect(cause).toBe("Fewer replicas were left than the 3 that a write waits for (consistency).");
   expect(report.unavailableSeconds).toBeGreaterThan(0);
 });
+
+it("says that a client cannot write while it stays with a coordinator in the minority", () => {
+  const workload = { clients: 3, writesPerSecond: 6 };
+  const narrated = new NarratedRun(configOfSetup({ cluster: { mode: "leaderless", writeQuorum: 2 }, workload }));
+  narrated.storyAfter(seconds(1));
+  for (const peer of [2, 3]) narrated.give({ kind: "cut", from: replicaId(1), to: replicaId(peer) });
+  expect(narrated.storyAfter(seconds(10)).headline).toMatch(/cannot write\.$/);
+  const { state } = assertDefined(narrated.run.clusters[0], "the cluster");
+  expect(state.clients[0]?.believedLeader).toBe(replicaId(1));
+});

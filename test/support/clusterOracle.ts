@@ -491,8 +491,13 @@ export class ClusterOracle {
 
   /** Whether the client can reach a replica that acknowledges writes. */
   shopCanSave(client: ClientId): boolean {
-    const saves = (id: ReplicaId) => (this.unled ? this.peerSaves(id) : this.isLeading(id) && this.saves(id));
-    return this.members.some(({ id }) => this.linked(client, id) && saves(id));
+    const reached = this.members.map(({ id }) => id).filter((id) => this.linked(client, id));
+    if (!this.unled) return reached.some((id) => this.isLeading(id) && this.saves(id));
+    // A leaderless client tries the replicas in turn, and stays with the first one that answers.
+    const first = this.run.state.clients.find(({ id }) => id === client)?.believedLeader ?? 0;
+    const inTurn = [...reached.filter((id) => id >= first), ...reached];
+    const coordinator = inTurn.find((id) => this.isAwake(id));
+    return coordinator !== undefined && this.peerSaves(coordinator);
   }
 
   /** Whether no write can be acknowledged, however many replicas a client tries. */

@@ -75,7 +75,7 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
     (t) => t.clients.some((client) => t.members.every(({ id }) => !t.isAwake(id) || !t.linked(client, id))),
   ],
   [
-    /^A write needs (\w+) replicas?, and (r\d) (?:(cannot write to any)|can only write to (\w+))$/,
+    /^A write needs (\w+) replicas?(?: in one region)?, and (r\d) (?:(cannot write to any)|can only write to (\w+))$/,
     (t, [, needed, who = "", none, many]) =>
       matchesNumberWord(needed, t.required) &&
       (none === undefined

@@ -1,11 +1,14 @@
 // A verdict on searches must depend neither on the drill's own writes nor on the length that it chose for a fault.
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
+import { seconds } from "../../../src/base/units.ts";
 import type { FailureId } from "../../../src/data/databases/failures.ts";
+import { listCellTasks } from "../../../src/drill/drillPlan.ts";
 import type { ClusterSetup } from "../../../src/drill/drillTypes.ts";
 import { runColumn } from "../../../src/drill/runDrill.ts";
 import { describeSearches } from "../../../src/drill/searches/searchText.ts";
 import { inlineRunner, planSetups } from "../../support/drills.ts";
+import { runSharedFailureTrial } from "../../support/sharedTrials.ts";
 
 async function runCell(setup: ClusterSetup, id: FailureId) {
   const column = assertDefined(planSetups([setup]).columns[0], "a column");
@@ -49,19 +52,26 @@ describe("damage that the drill's writes would overwrite", () => {
 });
 
 describe("searches that outlast the usual fault", () => {
-  const inTwoZones = (consistency: string): ClusterSetup => ({
-    cluster: { preset: "cassandra", settings: { nodes: 4, consistency } },
-    shards: { zones: 2 },
-  });
-
   it("get a longer fault although writes cannot resume, which keep their figures", async () => {
-    const result = await runCell(inTwoZones("QUORUM"), "zone-outage");
+    const result = await runCell(
+      { cluster: { preset: "cassandra", settings: { nodes: 4, consistency: "QUORUM" } }, shards: { zones: 2 } },
+      "zone-outage",
+    );
     expect(result).toMatchObject({
       recovery: "afterRepair",
       faultSeconds: { max: 20 },
       searches: { recovery: "alone" },
       warning: "Recovery was slow, so the fault was extended to 40 s for searches",
     });
+  });
+
+  it("get a longer fault although writes never stopped", () => {
+    const column = assertDefined(planSetups([{ cluster: { preset: "cassandra" } }]).columns[0], "a column");
+    const trials = [1, 2, 3, 4, 5]
+      .flatMap((seed) => listCellTasks(column, { id: "leader-pause", status: "pending" }, seed))
+      .map((task) => runSharedFailureTrial({ ...task, faultLength: seconds(10) }));
+    for (const trial of trials) expect(trial).toMatchObject({ recovery: "alone", searches: { recovery: "alone" } });
+    expect(trials.some(({ warning }) => warning?.endsWith("for searches"))).toBe(true);
   });
 
   it("still fail until the repair if no replica is left", async () => {

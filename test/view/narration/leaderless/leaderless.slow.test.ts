@@ -126,6 +126,7 @@ const READS: readonly SeededNarrationScenario[] = [
   [readingOf(5), 1],
   [{ ...readingOf(3), only: ["heal"], obeys: 0, opening: { kind: "slow", replicaId: replicaId(3), factor: 30 } }, 1],
   [{ ...readingOf(3), setting: randomSlowdown, only: ["slow", "setLink"] }, 1],
+  [{ ...readingOf(3), only: ["restart"], obeys: 0, opening: { kind: "isolate", replicaId: replicaId(3) } }, 1],
   [inRegions, 5],
   [{ ...inRegions, isLate: true }, 4],
   [reembedding, 5],
