@@ -39,9 +39,14 @@ export interface FaultSlot {
 }
 
 /** The times of `count` faults in a scenario file, from `startMs` on. All of them have ended at `endMs`. */
-export function drawFaultSchedule(seed: number, count: number, startMs: number) {
+export function drawFaultSchedule(
+  seed: number,
+  count: number,
+  startMs: number,
+  longestTimeout = chooseLongestTimeout(seed),
+) {
   const rng = rngStream(seed, StreamKind.faults, 99);
-  const drawMs = () => toMillis(drawFaultSpacing(rng, chooseLongestTimeout(seed)));
+  const drawMs = () => toMillis(drawFaultSpacing(rng, longestTimeout));
   const slots: FaultSlot[] = [];
   for (let atMs = startMs; slots.length < count; atMs += drawMs()) slots.push({ atMs, lastsMs: 5 + drawMs() });
   return { slots, endMs: Math.max(startMs, ...slots.map(({ atMs, lastsMs }) => atMs + lastsMs)) };

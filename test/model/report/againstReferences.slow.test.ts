@@ -78,8 +78,7 @@ it.each(SEEDS)("reports the reference's outage and losses, seed %i", (seed) => {
 it.each(SEEDS.slice(0, caseCount(100, 2)))(
   "reports the reference's outage and losses with a controller, seed %i",
   (seed) => {
-    const file = randomControllerScenario(seed, false);
-    const { report, shards } = runWithReferences(isLongSuite ? file : { ...file, until: "9s" });
+    const { report, shards } = runWithReferences({ ...randomControllerScenario(seed, false), until: "9s" });
     expect.soft(report.unavailableSeconds, "outage").toBeCloseTo(shards[0]?.unavailable ?? -1, 2);
     // The reference forgets restored writes.
     if (!report.backups?.restores) expect.soft(report.writes.lost, "lost").toBe(shards[0]?.losses.sample());

@@ -24,7 +24,7 @@ import { compareVersions, type Version } from "../../../../src/model/protocol/it
 import type { StepRecord } from "../../../../src/model/protocol/replication/replicaWork.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { runWithDataChurn } from "../../../support/dataChurnRun.ts";
-import { chooseLongestTimeout, drawFaultSpacing } from "../../../support/faultSpacing.ts";
+import { drawFaultSpacing } from "../../../support/faultSpacing.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig, runLeaderlessWithFaults } from "../../../support/leaderlessRuns.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
@@ -159,14 +159,12 @@ interface Acknowledged {
 
 /**
  * Reference count of losses after every event, by the definition in docs/concepts/leaderless.md. An unacknowledged write counts
- * as still in progress.
+ * as still in progress, once a replica has stored it.
  */
-function lossesByTheDocs(
-  seed: number,
-  drawWait = (rng: RngState) => drawFaultSpacing(rng, chooseLongestTimeout(seed)),
-) {
+function lossesByTheDocs(seed: number, drawWait = (rng: RngState) => drawFaultSpacing(rng, seconds(3))) {
   const rng = rngStream(seed, StreamKind.faults, 41);
   const saved: Acknowledged[] = [];
+  const everStored = new Set<string>();
   const look = ({ state: { replicas } }: InlineRun) => {
     for (const write of saved) {
       const isSame = (version: Version) => (other: Acknowledged) => compareVersions(other.version, version) === 0;
@@ -176,13 +174,23 @@ function lossesByTheDocs(
         ...(leaderlessDisk?.versions.get(write.id) ?? []),
         ...(leaderlessDisk?.hints ?? []).map(({ stored }) => stored).filter(({ id }) => id === write.id),
       ]);
-      write.isLost = held.every(({ version }) => (alike.find(isSame(version))?.endedAt ?? NEVER) < write.beganAt);
+      const endOf = (version: Version) =>
+        alike.find(isSame(version))?.endedAt ?? (everStored.has(JSON.stringify(version)) ? NEVER : -1);
+      const isGone = ({ beganAt }: Acknowledged) => held.every(({ version }) => endOf(version) < beganAt);
+      if (!isGone(write)) continue;
+      for (const other of alike) other.isLost ||= (other === write || other.endedAt < write.beganAt) && isGone(other);
     }
   };
   const config = leaderlessTestConfig({ seed, cluster: { replicaCount: 3, writeQuorum: 2, readQuorum: 1 } });
   const run = withMonitor(new InlineRun(config, CONTENDED_DATASET, "event", look));
   run.state.observer = combineObservers([
     {
+      replica: (_, { effects }) => {
+        for (const effect of effects) {
+          if (effect.kind !== "persist" || effect.change.kind !== "versions") continue;
+          for (const { version } of effect.change.held) everStored.add(JSON.stringify(version));
+        }
+      },
       fact: ({ at, fact }) => {
         if (fact.kind !== "writeAcknowledged") return;
         const { operation, version, latency } = fact;
@@ -206,6 +214,16 @@ describe("losses caused by clock skew", () => {
     const runs = Array.from({ length: caseCount(200, 1) }, (_, at) => ({ seed: at + 1, ...lossesByTheDocs(at + 1) }));
     expect(runs.filter(({ counted, reported }) => counted !== reported)).toEqual([]);
     expect(runs.filter(({ counted }) => counted > 0).length).toBeGreaterThan(runs.length / 2);
+  });
+
+  it("include a write whose only possible successor is in a hint, and was too old for its own coordinator to store", () => {
+    const { counted, reported } = lossesByTheDocs(1_000_003);
+    expect(reported).toBe(counted);
+  });
+
+  it("include a superseded write that is gone together with its successor", () => {
+    const { counted, reported } = lossesByTheDocs(92);
+    expect(reported).toBe(counted);
   });
 
   it("include a write below the stamp of a delete that no disk has any more", () => {
