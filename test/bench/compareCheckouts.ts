@@ -11,22 +11,24 @@ import { type BenchmarkResult, measureRepeatedly, median } from "./measure.ts";
 /** The part of the library that is measured. Every released version has it. */
 type Library = Pick<typeof here, "parseScenario" | "run">;
 
-const SCENARIO = JSON.stringify({
-  format: "replicascope-scenario",
-  version: 1,
-  seed: 3,
-  cluster: { replicas: 5 },
-  workload: { writesPerSecond: 1 },
-  until: "100s",
-});
+const CLUSTERS = {
+  "5 replicas": { replicas: 5 },
+  "5 replicas without a leader": { replicas: 5, mode: "leaderless" },
+  "the preset cassandra": { preset: "cassandra" },
+};
+
+function buildScenario(cluster: object): string {
+  const workload = { writesPerSecond: 1 };
+  return JSON.stringify({ format: "replicascope-scenario", version: 1, seed: 3, cluster, workload, until: "100s" });
+}
 
 /** Both counts are per checkout. The warm-up gives the JIT time to compile. */
 const RUNS_PER_RATIO = 60;
 const WARMUP_RUNS = 20;
 
 /** Microseconds of processor time for one run of the scenario. */
-function measureCpuMicros({ parseScenario, run }: Library): number {
-  const scenario = parseScenario(SCENARIO);
+function measureCpuMicros({ parseScenario, run }: Library, text: string): number {
+  const scenario = parseScenario(text);
   const before = process.cpuUsage();
   run(scenario);
   const { user, system } = process.cpuUsage(before);
@@ -34,9 +36,9 @@ function measureCpuMicros({ parseScenario, run }: Library): number {
 }
 
 /** The processor time of runs in the other checkout, as a multiple of that in this one. */
-function ratio(other: Library, turns: number): number {
+function ratio(other: Library, text: string, turns: number): number {
   const [own, others]: [number[], number[]] = [[], []];
-  const measures = [() => own.push(measureCpuMicros(here)), () => others.push(measureCpuMicros(other))];
+  const measures = [() => own.push(measureCpuMicros(here, text)), () => others.push(measureCpuMicros(other, text))];
   for (let turn = 0; turn < turns; turn += 1) {
     for (const measure of turn % 2 === 0 ? measures : measures.toReversed()) measure();
   }
@@ -48,11 +50,13 @@ export async function benchmarkAgainstCheckout(path: string): Promise<readonly B
   // Releases up to 0.3.0 have the library in another folder.
   const folder = existsSync(resolve(path, "src/cli")) ? "cli" : "lab";
   const other: Library = await import(pathToFileURL(resolve(path, "src", folder, "library.ts")).href);
-  ratio(other, WARMUP_RUNS);
-  const what = "headless, 5 replicas, 1 write/s, beside the other checkout";
-  return [
-    await measureRepeatedly({ what, unit: "times the speed", target: ">= 0.95" }, 5, () =>
-      ratio(other, RUNS_PER_RATIO),
-    ),
-  ];
+  const results: BenchmarkResult[] = [];
+  for (const [name, cluster] of Object.entries(CLUSTERS)) {
+    const text = buildScenario(cluster);
+    ratio(other, text, WARMUP_RUNS);
+    const what = `headless, ${name}, 1 write/s, beside the other checkout`;
+    const goal = { what, unit: "times the speed", target: ">= 0.95" };
+    results.push(await measureRepeatedly(goal, 5, () => ratio(other, text, RUNS_PER_RATIO)));
+  }
+  return results;
 }
