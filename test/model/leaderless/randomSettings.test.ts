@@ -6,6 +6,7 @@ import {
   type FaultSchedule,
   RAPID_FAULTS,
   randomGossipConfig,
+  randomLeaderlessConfig,
   randomLinearizableConfig,
   randomMetadataConfig,
   randomReturningConfig,
@@ -54,6 +55,14 @@ describe("a leaderless cluster in random settings", () => {
 
   it("loses no write that overlapped a forgotten delete, although an older sibling is left", () => {
     expect(findProblems(1851, randomLinearizableConfig)).toEqual([]);
+  });
+
+  it.each([
+    [4154, "accepts a forgotten delete that only another region's write has followed", randomReturningConfig],
+    [4503, "excuses a resurrection although another region has written the item since", randomLeaderlessConfig],
+    [4184, "excuses a delete under lastWrite that a write has followed during the read", randomReturningConfig],
+  ])("seed %i: %s", (seed, _name, drawConfig) => {
+    expect(findProblems(seed, drawConfig)).toEqual([]);
   });
 
   it("deletes the concurrent versions that an excluded coordinator has missed", () => {

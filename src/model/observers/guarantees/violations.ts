@@ -23,7 +23,7 @@ import { quoteIfAmbiguous } from "../../protocol/shards/shards.ts";
 import { entryAt } from "../../replica/log.ts";
 import { compareToTruth, type GroundTruth } from "../groundTruth.ts";
 import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
-import { isResurrected, openDeleteSince } from "../leaderless/leaderlessTruth.ts";
+import { findDeletionTime, isResurrected } from "../leaderless/leaderlessTruth.ts";
 import {
   checkConvergence,
   explainLongAbsence,
@@ -170,8 +170,7 @@ function findMissedWriteExemption(
     const status = statuses.get("Linearizability");
     // Operations from a time without this guarantee may contradict later operations.
     const reasonAtStart = status === undefined ? "" : reasonSince(status, firstEnd);
-    // An expired tombstone takes the writes before it along, so any version that is older than those can return.
-    const deletedAt = version === undefined ? firstEnd : openDeleteSince(leaderless, itemId);
+    const deletedAt = version === undefined ? firstEnd : findDeletionTime(leaderless, itemId, version);
     return reasonAtStart || whyNotDurable(statuses, { deletedAt });
   }
   if (missedWrite.version !== undefined) return unsafeCommits.whyUnsafe(missedWrite.version);

@@ -12,7 +12,7 @@ import { compareVersions, type Version } from "../../protocol/item.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
 import { quoteIfAmbiguous } from "../../protocol/shards/shards.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
-import { beganAfterEndOf, explainsAbsence, newestOpenDelete, openDeleteSince } from "./leaderlessTruth.ts";
+import { beganAfterEndOf, findDeletionTime } from "./leaderlessTruth.ts";
 
 /** A write that an answer has to show. Any other write of the item that had not ended when this one began will do. */
 export interface RequiredWrite {
@@ -26,7 +26,7 @@ export interface LeaderlessViolation extends Omit<SessionViolation, "name" | "mi
   readonly name: VerdictName;
   /** Start of the write that the read missed. */
   readonly writtenAt: Micros | undefined;
-  /** Start of a delete of the item that no write has followed; undefined if there is none. */
+  /** From when the missed write may have been deleted; undefined if it was not. */
   readonly deletedAt: Micros | undefined;
 }
 
@@ -55,8 +55,6 @@ interface OpenRead extends Pick<LeaderlessQuestion, "at" | "id"> {
   readonly acknowledged: RequiredWrite | undefined;
   readonly own: RequiredWrite | undefined;
   readonly seen: SeenVersion | undefined;
-  /** The newest delete of the item that no write had followed when the read began. */
-  readonly openDelete: Version | undefined;
 }
 
 /** Own writes, versions read and open reads of all clients, as plain data. */
@@ -97,16 +95,14 @@ export function recordSessionWrite(
   keepLatestWrite(ownWrites, sessionKey(client, id), requiredWrite);
 }
 
-/**
- * Remembers that a client has begun to read an item. `readState` tells which writes of it were acknowledged by then.
- */
+/** Remembers that a client has begun to read an item, whose latest write by then is `acknowledged`. */
 export function recordSessionRead(
   { ownWrites, seenVersions, openReads }: LeaderlessSessions,
-  readState: Pick<OpenRead, "acknowledged" | "openDelete">,
+  acknowledged: RequiredWrite | undefined,
   { at, client, requestId, id }: LeaderlessQuestion,
 ): void {
   const key = sessionKey(client, id);
-  openReads.set(requestId, { at, id, ...readState, own: ownWrites.get(key), seen: seenVersions.get(key) });
+  openReads.set(requestId, { at, id, acknowledged, own: ownWrites.get(key), seen: seenVersions.get(key) });
 }
 
 /** The guarantees that an answer to a read has broken. The answer shows the newest version that R replicas have. */
@@ -121,13 +117,6 @@ export function checkSessionAnswer(
   openReads.delete(requestId);
   if (openRead === undefined) return [];
   const { at: startedAt, id, acknowledged, own, seen: lastSeen } = openRead;
-  const deletedAt = state.leaderless && openDeleteSince(state.leaderless, id);
-  // An answer without a version is right if a delete was forgotten, even if a write has followed during the read.
-  const isDeleted = (version: Version): boolean =>
-    !exists &&
-    returnedVersion.stamp === undefined &&
-    (explainsAbsence(openRead.openDelete, version) ||
-      explainsAbsence(state.leaderless && newestOpenDelete(state.leaderless, id), version));
   const key = sessionKey(client, id);
   const newest = seenVersions.get(key);
   if (newest === undefined || !isBefore(state, id, newestVersion, newest.version))
@@ -139,7 +128,9 @@ export function checkSessionAnswer(
     description: string,
     since = startedAt,
   ) => {
-    if (isDeleted(missedVersion)) return;
+    const deletedAt = state.leaderless && findDeletionTime(state.leaderless, id, missedVersion);
+    // An answer without a version is right if a delete was forgotten, even if a write has followed during the read.
+    if (deletedAt !== undefined && !exists && returnedVersion.stamp === undefined) return;
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of ${describeVersion(returnedVersion)}, ${description} ${describeVersion(missedVersion)}.`;
     violations.push({ name, startedAt: since, missedVersion, message, writtenAt, deletedAt });
   };

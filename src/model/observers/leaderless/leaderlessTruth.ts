@@ -5,7 +5,7 @@
  */
 
 import type { ReplicaId } from "../../../base/ids.ts";
-import { type Micros, maxTime, micros, NEVER } from "../../../base/units.ts";
+import { type Micros, maxTime, micros, NEVER, ZERO } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import { visibleItems } from "../../leaderless/versionStore.ts";
 import type { ClusterConfig } from "../../protocol/config/config.ts";
@@ -47,6 +47,8 @@ export interface LeaderlessTruth {
   readonly supersededWrites: Map<string, readonly SupersededWrite[]>;
   /** For each item, the number of writes that have dropped out of `supersededWrites` without being lost. */
   readonly forgottenTallies: Map<string, WriteTally>;
+  /** The newest delete of each item that any disk has had. A region may not know the write that has followed it. */
+  readonly newestDeletes: Map<string, Version>;
   /** Item id of each hint, by the id of the replica that keeps the hint and the hint's number there. */
   readonly itemIdByHint: Map<string, string>;
 }
@@ -57,6 +59,7 @@ export function createLeaderlessTruth(): LeaderlessTruth {
     writes: new Map(),
     supersededWrites: new Map(),
     forgottenTallies: new Map(),
+    newestDeletes: new Map(),
     itemIdByHint: new Map(),
   };
 }
@@ -70,9 +73,10 @@ export function recordWriteStart({ startTimes }: LeaderlessTruth, requestId: Req
 
 /** Notes a write that is on a disk, for the first time or again. */
 export function recordStoredWrite(
-  { startTimes, writes }: LeaderlessTruth,
+  { startTimes, writes, newestDeletes }: LeaderlessTruth,
   { id, version, item, requestId }: Omit<StoredVersion, "seen">,
 ): void {
+  if (item === undefined && !explainsAbsence(newestDeletes.get(id), version)) newestDeletes.set(id, version);
   const beganAt = startTimes.get(requestId);
   // A write without a known start has been followed by another one, and does not matter any more.
   if (beganAt === undefined) return;
@@ -135,21 +139,19 @@ export function beganAfterEndOf(
   return write !== undefined && write.beganAt > endOfWrite(truth, id, earlierVersion);
 }
 
-/** Start of a delete of the item `id` that no acknowledged write has followed; undefined if there is none. */
-export function openDeleteSince({ writes }: LeaderlessTruth, id: string): Micros | undefined {
-  return writes.get(id)?.find(({ item }) => item === undefined)?.beganAt;
-}
-
-/** The newest delete of the item `id` that no acknowledged write has followed; undefined if there is none. */
-export function newestOpenDelete({ writes }: LeaderlessTruth, id: string): Version | undefined {
-  return writes.get(id)?.findLast(({ item }) => item === undefined)?.version;
+/**
+ * The earliest time at which the write `version` of an item may have been deleted; undefined if it was not. A tombstone
+ * takes that write along when it expires, so that the item can be absent or return in any older version.
+ */
+export function findDeletionTime({ newestDeletes }: LeaderlessTruth, id: string, version: Version): Micros | undefined {
+  return explainsAbsence(newestDeletes.get(id), version) ? (version.stamp?.at ?? ZERO) : undefined;
 }
 
 /**
  * True if the delete `deleted` explains why nothing is left of the write `version`, not even a tombstone. A delete
  * removes only versions with an earlier stamp, however long it stays unacknowledged.
  */
-export function explainsAbsence(deleted: Version | undefined, version: Version): boolean {
+function explainsAbsence(deleted: Version | undefined, version: Version): boolean {
   return deleted !== undefined && compareVersions(deleted, version) >= 0;
 }
 

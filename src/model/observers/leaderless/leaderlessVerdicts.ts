@@ -38,7 +38,6 @@ import {
   recordSessionRead,
   recordSessionWrite,
 } from "./leaderlessSessions.ts";
-import { newestOpenDelete } from "./leaderlessTruth.ts";
 
 export interface LeaderlessChecks {
   readonly sessions: LeaderlessSessions;
@@ -197,14 +196,12 @@ export function explainClockSkew(
 /** Remembers that a client has begun to read an item. */
 export function recordLeaderlessRead(
   checks: LeaderlessChecks,
-  { latestById, leaderless }: GroundTruth,
+  { latestById }: GroundTruth,
   question: LeaderlessQuestion,
 ): void {
-  const openDelete = leaderless && newestOpenDelete(leaderless, question.id);
-  recordSessionRead(checks.sessions, { acknowledged: neededWrite(latestById.get(question.id)), openDelete }, question);
-  for (const { latestWrites, sessions } of checks.regions) {
-    recordSessionRead(sessions, { acknowledged: latestWrites.get(question.id), openDelete }, question);
-  }
+  recordSessionRead(checks.sessions, neededWrite(latestById.get(question.id)), question);
+  for (const { latestWrites, sessions } of checks.regions)
+    recordSessionRead(sessions, latestWrites.get(question.id), question);
 }
 
 export function recordLeaderlessWrite(

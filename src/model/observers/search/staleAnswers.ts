@@ -9,26 +9,21 @@ import { indexSettingsOf } from "../../protocol/config/effectiveConfig.ts";
 import { isInitialVersion, type Neighbour, type Version } from "../../protocol/item.ts";
 import type { StoreAnswer } from "../../protocol/network/messages.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
-import { explainsAbsence, hasNewer, type LeaderlessTruth, newestOpenDelete } from "../leaderless/leaderlessTruth.ts";
+import { findDeletionTime, hasNewer, type LeaderlessTruth } from "../leaderless/leaderlessTruth.ts";
 import { isReplacedBy } from "../writes/loggedWrites.ts";
 import { displacedByNewerWrites, hasPlaceFor, type VersionPresence } from "../writes/unacknowledgedWrites.ts";
 
 /** The newest acknowledged version of one item at one instant. */
 export interface TruthAtRequest extends Pick<ItemTruth, "version" | "outdatedAt"> {
   readonly deleted: boolean;
-  /** True if a delete that removes this version had begun, and no write had followed it. Only without a leader. */
-  readonly isDeleting?: boolean | undefined;
 }
 
 /** The newest acknowledged version of an item now, which may be the initial one; undefined if there is none. */
-export function latestAcknowledged({ latestById, leaderless }: GroundTruth, id: string): TruthAtRequest | undefined {
+export function latestAcknowledged({ latestById }: GroundTruth, id: string): TruthAtRequest | undefined {
   const latest = latestById.get(id);
   if (latest === undefined) return undefined;
   const { version, item, outdatedAt } = latest;
-  const truthAtRequest = { version, deleted: item === undefined, outdatedAt };
-  return leaderless === undefined
-    ? truthAtRequest
-    : { ...truthAtRequest, isDeleting: explainsAbsence(newestOpenDelete(leaderless, id), version) };
+  return { version, deleted: item === undefined, outdatedAt };
 }
 
 /** Data that tells which writes a replica had applied when it gave an answer. */
@@ -151,13 +146,10 @@ export function checkSearch(
 export function isForgotten(
   leaderlessTruth: LeaderlessTruth,
   id: string,
-  { isDeleting, version }: TruthAtRequest,
+  { version }: TruthAtRequest,
   returnedVersion: Version,
 ): boolean {
-  return (
-    returnedVersion.stamp === undefined &&
-    (isDeleting === true || explainsAbsence(newestOpenDelete(leaderlessTruth, id), version))
-  );
+  return returnedVersion.stamp === undefined && findDeletionTime(leaderlessTruth, id, version) !== undefined;
 }
 
 /**
