@@ -11,11 +11,11 @@ import { machineName } from "../model/protocol/shards/shards.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
 
 /**
- * Leaves out `siblingLookup`, which only preserves the hashes of released runs. With that option, a cluster from an
+ * Leaves out the options that only preserve the hashes of released runs. With them, a cluster from an
  * older link or file would no longer match its preset and its recordings.
  */
 export function setupOfScenario({ cluster, shards, network, workload }: ClusterSetup): ClusterSetup {
-  const { siblingLookup: _, ...options } = cluster ?? {};
+  const { siblingLookup: _, strandedLearner: __, ...options } = cluster ?? {};
   return {
     ...(cluster && { cluster: options }),
     ...(shards && { shards }),

@@ -19,6 +19,7 @@ import { scheduleCommand } from "./faultExpiry.ts";
 import { enqueueReplicaInput, stopProcess } from "./faults.ts";
 import { advanceLeaderlessChange } from "./leaderlessMembership.ts";
 import { committedMembers, leavingReplicas, membershipOf, removeRequests } from "./membership.ts";
+import { removeStrandedLearners } from "./operatorRequests.ts";
 import { reportWorldEvent } from "./reportEvents.ts";
 import {
   cannotBeAppointed,
@@ -53,6 +54,7 @@ interface PollResult {
 
 /** Runs one operator poll and schedules the next. */
 export function pollCluster(state: ClusterState, group: MembershipGroup): PollResult {
+  removeStrandedLearners(state, group);
   const [first] = group.requests;
   const isLeaderBased = hasLeader(state.config.cluster);
   if (!isLeaderBased) advanceLeaderlessChange(state, group, first?.kind === "members" ? first : undefined);

@@ -11,7 +11,7 @@ import { committedMembers, joiningReplicas, leavingReplicas, removeRequests } fr
 import { reportWorldEvent } from "./reportEvents.ts";
 import type { ClusterState } from "./state.ts";
 import { checkAddress, type Problem, problem } from "./valueChecks.ts";
-import type { LifecycleRequest, MembershipGroup, World } from "./world.ts";
+import { type LifecycleRequest, liveLeader, type MembershipGroup, type World } from "./world.ts";
 
 /** A command that adds requests to the operator's queue, or cancels a request. */
 export type OperatorCommand = Extract<
@@ -186,6 +186,17 @@ function cancelRequests(state: ClusterState, group: MembershipGroup, partOf: num
   const cancelledRequests = removeRequests(group, () => true);
   queueChange(state, group, { joining: [], leaving: joiningReplicas(endedRequests), way: "single" });
   group.requests = [...group.requests, ...cancelledRequests];
+}
+
+/**
+ * A deposed leader that has never heard of a learner confirms its removal at once, although the next leader may have
+ * it. No request would ever promote or remove that learner, so the operator repeats the removal.
+ */
+export function removeStrandedLearners(state: ClusterState, group: MembershipGroup): void {
+  if (state.config.cluster.strandedLearner === undefined || group.requests.length > 0) return;
+  const leaderLearners = liveLeader(state)?.status.members?.learners ?? [];
+  const leaving = committedMembers(state).learners.filter((id) => leaderLearners.includes(id));
+  if (leaving.length > 0) queueChange(state, group, { joining: [], leaving, way: "single" });
 }
 
 /** Drops all requests, because one replica was forced to form a new cluster. */

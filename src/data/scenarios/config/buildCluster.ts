@@ -17,6 +17,7 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     restartQuorum = "complete",
     wipedLeader = "rejoins",
     siblingLookup = "all",
+    strandedLearner = "removed",
     predecessorTimeout,
     fetchGrace,
     metadata,
@@ -38,6 +39,7 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     restartQuorum: restartQuorum === "countOnly" ? undefined : restartQuorum,
     wipedLeader: wipedLeader === "stalls" ? undefined : wipedLeader,
     siblingLookup: siblingLookup === "newerOnly" ? undefined : siblingLookup,
+    strandedLearner: strandedLearner === "kept" ? undefined : strandedLearner,
     visitTime: visitTime === ZERO ? undefined : visitTime,
   };
 }

@@ -11,10 +11,13 @@ import type { ShardsFile } from "../shards/shardsSchema.ts";
 import { workloadRates } from "./defaults.ts";
 
 /** Which defaults omitted options take: all legacy values ("before"), an earlier model's, or the current ones. */
-export type DefaultsEra = "before" | "model7" | "model10" | "now";
+export type DefaultsEra = "before" | "model7" | "model10" | "model11" | "now";
+
+/** The legacy values of the options that are newer than model 11. */
+const MODEL_11_CLUSTER = { strandedLearner: "kept" } as const satisfies ScenarioFile["cluster"];
 
 /** The legacy values of the options that are newer than model 10. */
-const MODEL_10_CLUSTER = { siblingLookup: "newerOnly" } as const satisfies ScenarioFile["cluster"];
+const MODEL_10_CLUSTER = { siblingLookup: "newerOnly", ...MODEL_11_CLUSTER } as const satisfies ScenarioFile["cluster"];
 
 /** The legacy values of the options that are newer than model 7. */
 const MODEL_7_WORKLOAD = { onLateReply: "stopAvoiding" } as const satisfies WorkloadFile;
@@ -63,7 +66,8 @@ export function eraOfModel(model: number): DefaultsEra {
   if (model < 7) return "before";
   if (model === 7) return "model7";
   // Models 8 to 10 have the same defaults.
-  return model <= 10 ? "model10" : "now";
+  if (model <= 10) return "model10";
+  return model === 11 ? "model11" : "now";
 }
 
 /** Only the app writes `inclusive`. A file without it is handwritten and gets the current defaults. */
@@ -116,6 +120,7 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
       ? file
       : { ...file, actions: defaultToProcessCrashes(actions) };
   }
+  if (era === "model11") return { ...applyEraDefaults(file, "now"), cluster: { ...MODEL_11_CLUSTER, ...file.cluster } };
   if (era === "model10") return { ...applyEraDefaults(file, "now"), cluster: { ...MODEL_10_CLUSTER, ...file.cluster } };
   if (era === "model7") {
     return {

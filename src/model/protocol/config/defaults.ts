@@ -67,6 +67,7 @@ export const DEFAULT_CLUSTER: ClusterConfig = {
   restartQuorum: "complete",
   wipedLeader: "rejoins",
   siblingLookup: "all",
+  strandedLearner: "removed",
   initialLeader: undefined,
   regions: [],
 };

@@ -82,15 +82,17 @@ it("divides the loss of writes that every replica had stored", () => {
 it("agrees with the trace, and adds up to the run's totals, under random partitions and switches", () => {
   const MODES = ["asynchronous", "quorum", "synchronous"] as const;
   let lostInAll = 0;
-  for (let seed = 1; seed <= caseCount(40, 6); seed += 1) {
+  // The last seed switches twice at the same instant.
+  for (const seed of [...Array.from({ length: caseCount(40, 6) }, (_, index) => index + 1), 1_000_007]) {
     const run = startRun(seed);
     const [sentIn, answeredIn] = [new Map(), new Map()];
     const [acknowledged, lost, failed]: [string[], string[], string[]] = [[], [], []];
     run.state.observer = combineObservers([
       {
-        onSend: ({ message }) => {
+        onSend: ({ from, message }) => {
+          // Between two switches at the same instant, the leader is in a mode that the run has already left.
           if (message.kind === "clientReply" && message.answer.kind === "acknowledged")
-            answeredIn.set(message.requestId, run.state.config.cluster.mode);
+            answeredIn.set(message.requestId, run.replicas.get(replicaId(from))?.config.mode);
         },
         request: ({ kind, step, requestId }) => {
           if (step === "started") sentIn.set(requestId, run.state.config.cluster.mode);
