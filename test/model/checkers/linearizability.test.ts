@@ -81,6 +81,7 @@ describe("online linearizability of one item", () => {
     put(2, 3, 2);
     expect(read(4, 5, 1)).toEqual({
       name: "Linearizability",
+      itemId: "lamp",
       startedAt: 4,
       missedWrite: expect.objectContaining({ version: version(2), firstEnd: 3 }),
       message: "c2 read lamp as of entry 1 of term 1, although entry 2 of term 1 had already taken effect.",
