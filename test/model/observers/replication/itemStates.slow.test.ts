@@ -107,8 +107,9 @@ function referenceWithoutLoss(run: InlineRun, slot: number, id: string): Replica
   const mirror = mirrorOf(member);
   const { lastIncludedTerm, lastIncludedIndex } = member.disk.snapshot;
   const end = { term: lastIncludedTerm, logIndex: lastIncludedIndex };
+  // A delete inside a snapshot matters only if it hides an acknowledged item.
   const folded = (monitorOf(run.state).truth.loggedWrites.get(id) ?? []).filter(
-    (write) => write.isDelete && !isNewer(write, end),
+    (write) => truth?.item !== undefined && write.isDelete && !isNewer(write, end),
   );
   if ([mirror?.deletionOf(id), ...folded].some((deletion) => isNewer(deletion, truth?.version)))
     return truth?.item === undefined ? "absent" : "unconfirmedDelete";

@@ -97,7 +97,7 @@ describe("the list of replicas that held a lost write", () => {
   const runs = [
     { seed: 3, until: seconds(8) },
     { seed: 4, until: seconds(8) },
-    { seed: 4, until: { faults: 24 } },
+    { seed: 5, until: { faults: 24 } },
   ];
   it.each(runs.slice(0, caseCount(3, 1)))(
     "is exact under random faults, seed $seed until $until",
