@@ -9,7 +9,7 @@ import { withOption } from "../data/scenarios/config/optionPaths.ts";
 import { expandSettings } from "../data/scenarios/databases/databaseSettings.ts";
 import { countNodes } from "../data/scenarios/databases/nodeCount.ts";
 import { memberCount, type RunConfig } from "../model/protocol/config/config.ts";
-import { restartTimeOf } from "../model/protocol/config/effectiveConfig.ts";
+import { leaderlessConfigOf, restartTimeOf } from "../model/protocol/config/effectiveConfig.ts";
 import { formatRange } from "./cellResult.ts";
 import { checkSetup, scenarioOfSetup } from "./clusterSetup.ts";
 import { prepareSetup } from "./drillPlan.ts";
@@ -67,7 +67,10 @@ function compile(setup: ClusterSetup): RunConfig {
     ...cluster.metadata,
     voters: Math.min(cluster.metadata.voters ?? members, members),
   };
-  return { ...config, cluster: { ...cluster, restartTime: restartTimeOf(cluster), ...(metadata && { metadata }) } };
+  // A run from an earlier release lacks these options of its preset, and still describes the same real cluster.
+  const { declareDownAfter: _, repairQuorum: __, ...leaderless } = leaderlessConfigOf(cluster);
+  const restartTime = restartTimeOf(cluster);
+  return { ...config, cluster: { ...cluster, restartTime, leaderless, ...(metadata && { metadata }) } };
 }
 
 /** Undefined if the other options need the former shards. */

@@ -176,6 +176,7 @@ it("does not let a flag shrink a majority or remove data centres", () => {
 it.each([
   ["--preset patroni --set synchronous_mode=on --set cluster.writeQuorum=1", "runs with synchronous_mode=false"],
   ["--preset cassandra --set replication={a:1,b:1,c:1} --set consistency=LOCAL_QUORUM", "only one replica"],
+  ["--preset cassandra --set replication={a:1,b:1,c:1} --set consistency=LOCAL_ONE", "choose ONE"],
 ])("warns about %s", (line, warning) => {
   expect(planDrill(clustersOf(line)).columns[0]?.warnings.join()).toContain(warning);
 });

@@ -86,3 +86,8 @@ it.each([
 it("is not mistaken for a run", () => {
   expect(readLink(FRAGMENT)).toMatchObject({ ok: false, fault: "none" });
 });
+
+it("finds the recordings of a Cassandra run from before its failure detector", () => {
+  const cluster = { preset: "cassandra", leaderless: { declareDownAfter: "0s", repairQuorum: "write" } } as const;
+  expect(listRecordedRuns({ cluster }, "leader-crash")).toHaveLength(2);
+});

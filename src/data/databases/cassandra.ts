@@ -61,7 +61,7 @@ export const CASSANDRA: Database = {
       // At ONE, clients use every data centre. With only one, the two levels are the same.
       isSafer: (_, { cluster }) =>
         cluster.writeQuorum === 1 && cluster.regions.length > 1 && !usesRegionalQuorums(cluster),
-      remark: "The Node.js driver’s default is LOCAL_ONE, not ONE.",
+      remark: "The Node.js driver’s default is LOCAL_ONE, not ONE, which matters if the zones are data centres.",
       settings: { consistency: "LOCAL_ONE" },
     },
     { isSafer: () => true, text: "acknowledges writes up to 10 s before they are on disk (not simulated)" },
@@ -134,6 +134,7 @@ export const CASSANDRA: Database = {
         "The real driver stays in its local data centre. Simulated clients do so only at LOCAL_ONE and LOCAL_QUORUM, because zones may also be racks.",
         "By default, the Node.js driver waits 12 s for an answer, and does not repeat the request after that timeout. The recorded runs instead waited 2 s, and marked every request as idempotent, so that the driver repeated it on another node.",
         "The real driver sends fewer prepared writes to a frozen node. With shards, simulated clients avoid a silent node after one timeout, and their reads avoid a crashed one once gossip has declared it down.",
+        "Without shards, simulated clients keep using a machine that has lost power as a coordinator until it returns. The real driver gives it up once a heartbeat has timed out.",
         "After Unavailable, the real driver tries one more node. A simulated client gives up at once.",
         "A killed node can lose 10 s of hints, and a simulated one only 1.5 s.",
         "A simulated replica keeps at most 10,000 hints, each for three hours. Cassandra instead stops adding hints for a node that has been down for that long.",

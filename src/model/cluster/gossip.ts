@@ -5,7 +5,7 @@
 
 import { deepEqual } from "../../base/equality.ts";
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
-import { addTime, type Micros, ZERO } from "../../base/units.ts";
+import { addTime, type Micros, micros, ZERO } from "../../base/units.ts";
 import { isDisconnected } from "../network/network.ts";
 import { hasLeader } from "../protocol/config/clusterTraits.ts";
 import { countsAsDown } from "../protocol/replication/step.ts";
@@ -53,8 +53,9 @@ export function reviewGossip(state: ClusterState, announcedId?: ReplicaId): void
     const silentPeers = state.replicas
       .filter(({ id }) => timeout > ZERO && !heardIds.includes(id))
       .map(({ id }) => {
-        const downAt = addTime(state.now, id === announcedId ? ZERO : timeout);
-        return previousPeers?.find((peer) => peer.id === id) ?? { id, downAt };
+        const silentSince = previousPeers?.find((peer) => peer.id === id)?.since ?? state.now;
+        const since = id === announcedId ? micros(state.now - timeout) : silentSince;
+        return { id, since, downAt: addTime(since, timeout) };
       });
     if (!deepEqual(silentPeers, previousPeers ?? []))
       setConditions(state, replica, silentPeers.length === 0 ? faults : { ...faults, silentPeers });

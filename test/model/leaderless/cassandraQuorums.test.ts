@@ -57,6 +57,17 @@ describe("a write without a quorum", () => {
     expect(play({ mode: "leaderless" }, [...failBoth("crash"), set, write(4)], "8s").holders).toEqual([]);
   });
 
+  it("is refused once a shorter declareDownAfter has passed since the fault", () => {
+    const set = act(3, "setLeaderless", "", { declareDownAfter: "1s" });
+    expect(play(CASSANDRA, [...failBoth("crash"), set, write(3.1)], "8s").holders).toEqual([]);
+  });
+
+  it("is refused at once while a rolling restart has stopped a replica", () => {
+    const cluster = { ...CASSANDRA, settings: { consistency: "ALL" }, restartTime: "5s" };
+    const { list } = play(cluster, [act(1, "restartAll"), write(3)], "8s");
+    expect([list("writeFailed").length, list("writeUnknown")]).toEqual([1, []]);
+  });
+
   it("is refused if only the coordinator's region lacks its quorum", () => {
     const settings = { replication_factor: { east: 2, west: 2 }, consistency: "LOCAL_QUORUM" };
     expect(play({ ...CASSANDRA, settings }, [act(1, "crash", "r2"), write(30)]).holders).toEqual([]);

@@ -1,8 +1,15 @@
 // Histories that are not linearizable although W + R > N and read repair is blocking, and what the verdict says of them.
+
 import { describe, expect, it } from "vitest";
+import { seconds } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
-import { monitorOf } from "../../../src/model/observers/monitor.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
+import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
+import { getVersions, setVersions } from "../../../src/model/leaderless/versionStore.ts";
+import { attachMonitor, monitorOf } from "../../../src/model/observers/monitor.ts";
+import type { StoredVersion } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
+import { CHECKERS_WITHOUT_VIEW, listViolatedGuarantees } from "../../support/leaderlessRuns.ts";
 import { act } from "../controller/controllerRuns.ts";
 
 const ITEM = "umbrella";
@@ -97,4 +104,29 @@ it("a read from before read repair was blocking binds no later read", () => {
     read(5, "c1"),
   ]);
   expect(verdict).toMatchObject({ count: 1, withdrawnBy: "read repair is not blocking" });
+});
+
+it("an old value that returns before any tombstone has expired violates the guarantee", () => {
+  const { config, commands } = compileTestScenario({
+    ...{ format: "replicascope-scenario", version: 1, until: "9s" },
+    cluster: { mode: "leaderless", leaderless: { readRepair: "blocking", antiEntropy: false } },
+    workload: { dataset: "colours", clients: 1 },
+    actions: [
+      ...[write(1, "c1", "red"), write(2, "c1", "blue")],
+      ...[act(3, "cut", "", { from: "r1", to: "c1" }), remove(3, "c1"), act(4, "heal"), read(8, "c1")],
+    ],
+  });
+  const run = new InlineRun(config, datasetByName("colours"));
+  const monitor = attachMonitor(run.state, CHECKERS_WITHOUT_VIEW);
+  const peers = [...run.replicas.values()].filter((replica) => replica.role === "peer");
+  let redVersions: readonly StoredVersion[] = [];
+  for (const { at, command } of commands) {
+    run.runUntil(at);
+    if (at === seconds(2)) redVersions = peers.slice(0, 1).flatMap((peer) => getVersions(peer, ITEM));
+    // This stands for a bug in the replicas.
+    if (command.kind === "read") for (const peer of peers) setVersions(peer, ITEM, redVersions);
+    run.command(command);
+  }
+  run.runFor(config.workload.clientTimeout);
+  expect(listViolatedGuarantees({ run, monitor })).toContain("Linearizability");
 });

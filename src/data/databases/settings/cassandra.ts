@@ -129,9 +129,11 @@ const WRITES: SettingGroup<{ consistency: (typeof LEVELS)[number] }> = {
   approximate: ({ consistency }, { cluster, shards }) => {
     if (consistency.startsWith("LOCAL") && shards?.zones !== undefined)
       return `With shards, the zones are racks of one data centre, so ${consistency} counts the replicas in all of them. To test several data centres, leave out the shards.`;
-    return consistency === "LOCAL_QUORUM" && cluster.regions.length > 1 && listRegionSizes(cluster).includes(1)
+    if (!consistency.startsWith("LOCAL") || cluster.regions.length < 2 || !listRegionSizes(cluster).includes(1))
+      return undefined;
+    return consistency === "LOCAL_QUORUM"
       ? "Each zone counts as a data centre, so LOCAL_QUORUM waits for only one replica. If your zones are racks of one data centre, choose QUORUM."
-      : undefined;
+      : "Each zone counts as a data centre, so at LOCAL_ONE a client stays with its zone’s only replica. If your zones are racks of one data centre, choose ONE.";
   },
   // Of levels that are equal now, this one stays a majority when replicas are added.
   listAlternatives: () => [{ consistency: "QUORUM" }],

@@ -23,7 +23,7 @@ import { quoteIfAmbiguous } from "../../protocol/shards/shards.ts";
 import { entryAt } from "../../replica/log.ts";
 import { compareToTruth, type GroundTruth } from "../groundTruth.ts";
 import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
-import { findDeletionTime, isResurrected } from "../leaderless/leaderlessTruth.ts";
+import { findEarliestDeletion, isResurrected } from "../leaderless/leaderlessTruth.ts";
 import {
   checkConvergence,
   explainLongAbsence,
@@ -170,7 +170,8 @@ function findMissedWriteExemption(
     const status = statuses.get("Linearizability");
     // Operations from a time without this guarantee may contradict later operations.
     const reasonAtStart = status === undefined ? "" : reasonSince(status, firstEnd);
-    const deletedAt = version === undefined ? firstEnd : findDeletionTime(leaderless, itemId, version);
+    if (version !== undefined && !leaderless.expiredIds.has(itemId)) return reasonAtStart;
+    const deletedAt = version === undefined ? firstEnd : findEarliestDeletion(leaderless, itemId, version);
     return reasonAtStart || whyNotDurable(statuses, { deletedAt });
   }
   if (missedWrite.version !== undefined) return unsafeCommits.whyUnsafe(missedWrite.version);

@@ -12,7 +12,7 @@ import { compareVersions, type Version } from "../../protocol/item.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
 import { quoteIfAmbiguous } from "../../protocol/shards/shards.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
-import { beganAfterEndOf, findDeletionTime } from "./leaderlessTruth.ts";
+import { beganAfterEndOf, findEarliestDeletion } from "./leaderlessTruth.ts";
 
 /** A write that an answer has to show. Any other write of the item that had not ended when this one began will do. */
 export interface RequiredWrite {
@@ -128,7 +128,7 @@ export function checkSessionAnswer(
     description: string,
     since = startedAt,
   ) => {
-    const deletedAt = state.leaderless && findDeletionTime(state.leaderless, id, missedVersion);
+    const deletedAt = state.leaderless && findEarliestDeletion(state.leaderless, id, missedVersion);
     // An answer without a version is right if a delete was forgotten, even if a write has followed during the read.
     if (deletedAt !== undefined && !exists && returnedVersion.stamp === undefined) return;
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of ${describeVersion(returnedVersion)}, ${description} ${describeVersion(missedVersion)}.`;

@@ -49,6 +49,8 @@ export interface LeaderlessTruth {
   readonly forgottenTallies: Map<string, WriteTally>;
   /** The newest delete of each item that any disk has had. A region may not know the write that has followed it. */
   readonly newestDeletes: Map<string, Version>;
+  /** The items of which some disk has forgotten a tombstone. */
+  readonly expiredIds: Set<string>;
   /** Item id of each hint, by the id of the replica that keeps the hint and the hint's number there. */
   readonly itemIdByHint: Map<string, string>;
 }
@@ -60,6 +62,7 @@ export function createLeaderlessTruth(): LeaderlessTruth {
     supersededWrites: new Map(),
     forgottenTallies: new Map(),
     newestDeletes: new Map(),
+    expiredIds: new Set(),
     itemIdByHint: new Map(),
   };
 }
@@ -90,11 +93,12 @@ export function recordStoredWrite(
 
 /** Marks the deletes that a disk has forgotten. An older sibling can outlast their tombstones. */
 export function recordTombstoneExpiry(
-  { writes }: LeaderlessTruth,
+  { writes, expiredIds }: LeaderlessTruth,
   cluster: ClusterConfig,
   at: Micros,
   { id, held }: Extract<LeaderlessDiskChange, { kind: "versions" }>,
 ): void {
+  if (held.length === 0) expiredIds.add(id);
   const expiredUpTo = held.length === 0 ? NEVER : at - leaderlessConfigOf(cluster).tombstoneGrace;
   for (const write of writes.get(id) ?? [])
     write.isForgotten ||= write.item === undefined && (write.version.stamp?.at ?? NEVER) <= expiredUpTo;
@@ -143,7 +147,11 @@ export function beganAfterEndOf(
  * The earliest time at which the write `version` of an item may have been deleted; undefined if it was not. A tombstone
  * takes that write along when it expires, so that the item can be absent or return in any older version.
  */
-export function findDeletionTime({ newestDeletes }: LeaderlessTruth, id: string, version: Version): Micros | undefined {
+export function findEarliestDeletion(
+  { newestDeletes }: LeaderlessTruth,
+  id: string,
+  version: Version,
+): Micros | undefined {
   return explainsAbsence(newestDeletes.get(id), version) ? (version.stamp?.at ?? ZERO) : undefined;
 }
 

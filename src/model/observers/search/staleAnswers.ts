@@ -9,7 +9,7 @@ import { indexSettingsOf } from "../../protocol/config/effectiveConfig.ts";
 import { isInitialVersion, type Neighbour, type Version } from "../../protocol/item.ts";
 import type { StoreAnswer } from "../../protocol/network/messages.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
-import { findDeletionTime, hasNewer, type LeaderlessTruth } from "../leaderless/leaderlessTruth.ts";
+import { findEarliestDeletion, hasNewer, type LeaderlessTruth } from "../leaderless/leaderlessTruth.ts";
 import { isReplacedBy } from "../writes/loggedWrites.ts";
 import { displacedByNewerWrites, hasPlaceFor, type VersionPresence } from "../writes/unacknowledgedWrites.ts";
 
@@ -149,7 +149,7 @@ export function isForgotten(
   { version }: TruthAtRequest,
   returnedVersion: Version,
 ): boolean {
-  return returnedVersion.stamp === undefined && findDeletionTime(leaderlessTruth, id, version) !== undefined;
+  return returnedVersion.stamp === undefined && findEarliestDeletion(leaderlessTruth, id, version) !== undefined;
 }
 
 /**

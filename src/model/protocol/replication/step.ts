@@ -41,7 +41,7 @@ export interface FaultConditions {
   /** With `excludeAfter`: the peers that the replica leaves out of its quorums, if there are any. */
   readonly excluded?: readonly ReplicaId[];
   /** With `declareDownAfter`: the peers whose gossip does not arrive, if there are any, and when each counts as down. */
-  readonly silentPeers?: readonly { readonly id: ReplicaId; readonly downAt: Micros }[];
+  readonly silentPeers?: readonly { readonly id: ReplicaId; readonly since: Micros; readonly downAt: Micros }[];
 }
 
 export const HEALTHY: FaultConditions = {

@@ -79,7 +79,7 @@ it("names the driver's default level beside Cassandra's results at ONE in two da
   const drillLink = drillLinkFragment([{ name: "Ours", setup: { cluster: { preset: "cassandra", settings } } }]);
   act(() => app.store.patchState({ view: "drill", drillLink }));
   await screen.findByRole("button", { name: /^Test the default/ });
-  expect(screen.getByRole("table")).toHaveTextContent("The Node.js driver’s default is LOCAL_ONE, not ONE.");
+  expect(screen.getByRole("table")).toHaveTextContent("The Node.js driver’s default is LOCAL_ONE, not ONE");
 });
 
 it("shows a suggestion's caveat with a link to its source", async () => {
