@@ -1,7 +1,11 @@
 // What a coordinator does when too few replicas are up, and how many replicas a read waits for.
+
 import { describe, expect, it } from "vitest";
-import { toSeconds } from "../../../src/base/units.ts";
+import { seconds, toSeconds } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
+import { parseRunDocument } from "../../../src/data/link/runDocument.ts";
+import { replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
@@ -149,4 +153,15 @@ it.each([
   const searches = act(25, "search", "", { text: "red", every: "2s", times: 8 });
   const { report } = play(cluster, [act(1, "crash", "", { machine: "m2" }), searches]);
   expect(report.clients.searches.failed > 0).toBe(fails);
+});
+
+it("a link of model 11 that names the preset keeps its hash", () => {
+  const run = {
+    ...{ format: "replicascope-scenario", version: 1, until: "5s", cluster: CASSANDRA },
+    workload: { dataset: "colours", writesPerSecond: 2 },
+    actions: [act(1, "crash", "r2")],
+  };
+  const parsed = parseRunDocument(JSON.stringify({ version: 1, model: 11, speed: 1, run }));
+  if (!parsed.ok) throw new Error(parsed.problem);
+  expect(replay(parsed.content.inputs, datasetByName("colours"), seconds(5)).hash()).toBe("35d65c4b683b7e73");
 });

@@ -15,6 +15,7 @@ export type DefaultsEra = "before" | "model7" | "model10" | "model11" | "now";
 
 /** The legacy values of the options that are newer than model 11. */
 const MODEL_11_CLUSTER = { strandedLearner: "kept" } as const satisfies ScenarioFile["cluster"];
+const MODEL_11_CASSANDRA = { declareDownAfter: "0s", repairQuorum: "write" } as const;
 
 /** The legacy values of the options that are newer than model 10. */
 const MODEL_10_CLUSTER = { siblingLookup: "newerOnly", ...MODEL_11_CLUSTER } as const satisfies ScenarioFile["cluster"];
@@ -120,7 +121,11 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
       ? file
       : { ...file, actions: defaultToProcessCrashes(actions) };
   }
-  if (era === "model11") return { ...applyEraDefaults(file, "now"), cluster: { ...MODEL_11_CLUSTER, ...file.cluster } };
+  if (era === "model11") {
+    const cluster = { ...MODEL_11_CLUSTER, ...file.cluster };
+    const leaderless = cluster.preset === "cassandra" && { ...MODEL_11_CASSANDRA, ...cluster.leaderless };
+    return { ...applyEraDefaults(file, "now"), cluster: { ...cluster, ...(leaderless && { leaderless }) } };
+  }
   if (era === "model10") return { ...applyEraDefaults(file, "now"), cluster: { ...MODEL_10_CLUSTER, ...file.cluster } };
   if (era === "model7") {
     return {
