@@ -15,7 +15,7 @@ import type { ClusterSetup } from "./drillTypes.ts";
  * older link or file would no longer match its preset and its recordings.
  */
 export function setupOfScenario({ cluster, shards, network, workload }: ClusterSetup): ClusterSetup {
-  const { siblingLookup: _, strandedLearner: __, ...options } = cluster ?? {};
+  const { siblingLookup: _, membershipChecks: __, ...options } = cluster ?? {};
   return {
     ...(cluster && { cluster: options }),
     ...(shards && { shards }),

@@ -78,7 +78,8 @@ describe("a leaderless rolling restart", () => {
     ["the read quorum of sibling writes", siblings, "r3", {}],
     ["the read quorum of sibling writes in every shard", siblings, "m3", SHARDED],
     ["the read quorum of askBeforeWriting", { ...siblings, leaderless: { askBeforeWriting: true } }, "r3", {}],
-    ["the last regional quorum", regional, "r3", {}],
+    // Only the east has clients, because the crash alone stops the writes in the west.
+    ["the last regional quorum", regional, "r3", { workload: { clients: 2 } }],
   ])("protects %s, except under the legacy rule", (_, settings, crashed, options) => {
     const unavailableSeconds = (rule: object) => {
       const cluster = { mode: "leaderless", ...settings, ...rule };

@@ -32,7 +32,7 @@ const LEGACY_ONLY_OPTIONS = [
   "cluster.restartQuorum",
   "cluster.wipedLeader",
   "cluster.siblingLookup",
-  "cluster.strandedLearner",
+  "cluster.membershipChecks",
   "shards.onJoin",
   "workload.dealing",
   "workload.leaderProbes",

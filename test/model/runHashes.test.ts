@@ -154,7 +154,7 @@ const clusterByEra: Readonly<Record<Era, Partial<ClusterConfig>>> = {
     restartQuorum: undefined,
     wipedLeader: undefined,
     siblingLookup: undefined,
-    strandedLearner: undefined,
+    membershipChecks: undefined,
   },
   now: {},
 };

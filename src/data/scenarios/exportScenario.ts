@@ -37,7 +37,7 @@ function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]
   const majority = defaultQuorumSize(config.replicaCount);
   const defaultOptions = clusterForm.write({ ...DEFAULT_CLUSTER, writeQuorum: majority, readQuorum: majority });
   const { quorumCheck = "silence", copying = "repeated", visitTime = ZERO } = config;
-  const { recovery = "waitForLeader", rollingRestart = "unchecked", strandedLearner = "kept" } = config;
+  const { recovery = "waitForLeader", rollingRestart = "unchecked", membershipChecks = "partial" } = config;
   const { restartQuorum = "countOnly", wipedLeader = "stalls", siblingLookup = "newerOnly" } = config;
   return {
     ...omitDefaults(clusterForm.write({ ...config, visitTime }), defaultOptions),
@@ -48,7 +48,7 @@ function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]
     restartQuorum,
     wipedLeader,
     siblingLookup,
-    strandedLearner,
+    membershipChecks,
   };
 }
 

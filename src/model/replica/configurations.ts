@@ -6,7 +6,7 @@ import type { Disk, Entry } from "../protocol/replication/log.ts";
 import type { Log } from "./log.ts";
 
 export interface MembershipKnowledge {
-  readonly config: Pick<ClusterConfig, "replicaCount" | "changeCounts" | "controller">;
+  readonly config: Pick<ClusterConfig, "replicaCount" | "changeCounts" | "controller" | "membershipChecks">;
   /** The configuration at the snapshot's end and those in the log, the oldest first. */
   readonly configurations: readonly Configuration[];
   readonly commitIndex: number;
@@ -61,12 +61,29 @@ export function writtenMembers({ config, configurations }: MembershipKnowledge):
   return configurations.at(-1)?.members ?? initialMembers(config.replicaCount);
 }
 
-/** The last members that are certainly committed. A configuration was committed before the next one was written. */
+/** The last configuration that is certainly committed. A configuration was committed before the next one was written. */
+function settledConfiguration(knowledge: MembershipKnowledge): Configuration | undefined {
+  const last = knowledge.configurations.at(-1);
+  return last === undefined || isKnownCommitted(knowledge, last) ? last : knowledge.configurations.at(-2);
+}
+
 export function settledMembers(knowledge: MembershipKnowledge): Members {
-  const { config, configurations } = knowledge;
-  const last = configurations.at(-1);
-  const committed = last === undefined || isKnownCommitted(knowledge, last) ? last : configurations.at(-2);
-  return committed?.members ?? initialMembers(config.replicaCount);
+  return settledConfiguration(knowledge)?.members ?? initialMembers(knowledge.config.replicaCount);
+}
+
+/**
+ * The configuration whose voters a quorum read asks. If changes count only once they are committed, a majority of an
+ * uncommitted configuration may lack acknowledged writes.
+ */
+export function readConfiguration(knowledge: MembershipKnowledge): Configuration | undefined {
+  const { changeCounts, controller, membershipChecks } = knowledge.config;
+  return changeCounts === "committed" && controller === undefined && membershipChecks === "complete"
+    ? settledConfiguration(knowledge)
+    : knowledge.configurations.at(-1);
+}
+
+export function readMembers(knowledge: MembershipKnowledge): Members {
+  return readConfiguration(knowledge)?.members ?? initialMembers(knowledge.config.replicaCount);
 }
 
 /** The members by which votes and copies are counted. */

@@ -37,6 +37,6 @@ describe.each([
   });
 
   it("stays a member in a legacy run", () => {
-    expect(membersAtEnd(cancelledAt, { strandedLearner: "kept" })).toEqual({ voters: [1, 2], learners: [3] });
+    expect(membersAtEnd(cancelledAt, { membershipChecks: "partial" })).toEqual({ voters: [1, 2], learners: [3] });
   });
 });

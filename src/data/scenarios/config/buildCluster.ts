@@ -17,7 +17,7 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     restartQuorum = "complete",
     wipedLeader = "rejoins",
     siblingLookup = "all",
-    strandedLearner = "removed",
+    membershipChecks = "complete",
     predecessorTimeout,
     fetchGrace,
     metadata,
@@ -39,7 +39,7 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     restartQuorum: restartQuorum === "countOnly" ? undefined : restartQuorum,
     wipedLeader: wipedLeader === "stalls" ? undefined : wipedLeader,
     siblingLookup: siblingLookup === "newerOnly" ? undefined : siblingLookup,
-    strandedLearner: strandedLearner === "kept" ? undefined : strandedLearner,
+    membershipChecks: membershipChecks === "partial" ? undefined : membershipChecks,
     visitTime: visitTime === ZERO ? undefined : visitTime,
   };
 }

@@ -177,8 +177,8 @@ export const clusterShape = {
   wipedLeader: z.optional(oneOf(["rejoins", "stalls"])),
   /** Whether the read before a leaderless write finds every sibling, or only those newer than the coordinator's. */
   siblingLookup: z.optional(oneOf(["all", "newerOnly"])),
-  /** What happens to a learner that is still a member after a deposed leader has confirmed its removal. */
-  strandedLearner: z.optional(oneOf(["removed", "kept"])),
+  /** Whether stranded learners are removed, and quorum reads follow `changeCounts`. */
+  membershipChecks: z.optional(oneOf(["complete", "partial"])),
   ...membershipShape,
   leader: renamedField(
     "initialLeader",

@@ -14,7 +14,7 @@ import { workloadRates } from "./defaults.ts";
 export type DefaultsEra = "before" | "model7" | "model10" | "model11" | "now";
 
 /** The legacy values of the options that are newer than model 11. */
-const MODEL_11_CLUSTER = { strandedLearner: "kept" } as const satisfies ScenarioFile["cluster"];
+const MODEL_11_CLUSTER = { membershipChecks: "partial" } as const satisfies ScenarioFile["cluster"];
 const MODEL_11_CASSANDRA = { declareDownAfter: "0s", repairQuorum: "write" } as const;
 
 /** The legacy values of the options that are newer than model 10. */

@@ -175,8 +175,11 @@ export interface ClusterConfig extends QueueOptions {
    * (legacy): it asks only for versions newer than the coordinator's, so a write or a delete can leave an older sibling.
    */
   readonly siblingLookup?: "all" | undefined;
-  /** "removed": the operator removes a learner that no request names any more. Undefined (legacy): it stays. */
-  readonly strandedLearner?: "removed" | undefined;
+  /**
+   * "complete": the operator removes a learner that no request names any more, and a quorum read asks the voters that
+   * count. Undefined (legacy): such a learner stays, and a read asks the voters of an uncommitted configuration.
+   */
+  readonly membershipChecks?: "complete" | undefined;
   /** How membership changes are made; undefined means "single". */
   readonly membershipChange?: MembershipChange | undefined;
   /** When a new configuration takes effect; defaults to "written". */

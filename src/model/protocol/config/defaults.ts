@@ -67,7 +67,7 @@ export const DEFAULT_CLUSTER: ClusterConfig = {
   restartQuorum: "complete",
   wipedLeader: "rejoins",
   siblingLookup: "all",
-  strandedLearner: "removed",
+  membershipChecks: "complete",
   initialLeader: undefined,
   regions: [],
 };

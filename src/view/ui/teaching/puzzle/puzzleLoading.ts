@@ -53,7 +53,7 @@ function digestAcrossReleases({ config, commands }: LoadedPuzzle["inputs"]): str
     restartQuorum: undefined,
     wipedLeader: undefined,
     siblingLookup: undefined,
-    strandedLearner: undefined,
+    membershipChecks: undefined,
   };
   const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
   const shards = config.shards && { ...config.shards, onJoin: undefined };

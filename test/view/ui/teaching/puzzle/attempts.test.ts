@@ -73,7 +73,7 @@ it("recognises a built-in puzzle that an earlier release saved, but not one with
     restartQuorum: undefined,
     wipedLeader: undefined,
     siblingLookup: undefined,
-    strandedLearner: undefined,
+    membershipChecks: undefined,
   };
   const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
   expect(addressWith({ cluster, workload })).toBe(buildPuzzleLink(own));
