@@ -60,7 +60,7 @@ describe("the session contract", () => {
   testMembershipChanges(subject, caseCount(30, 1));
 
   const seeds = Array.from({ length: caseCount(5, 1) }, (_, index) => index + 1);
-  it.each([...seeds.map(randomOverloadScenario), ...seeds.map(randomRestoreScenario)])(
+  it.each(seeds.flatMap((seed) => [randomOverloadScenario(seed), randomRestoreScenario(seed)]))(
     "replays an outage exactly (case %#)",
     async (options) => {
       const { session } = await subject({ lookahead: true });

@@ -1,5 +1,6 @@
 // Seeded random scenarios that combine overload or restores with crashes and partitions.
 
+import type { Micros } from "../../src/base/units.ts";
 import { drawFaultSchedule } from "./faultSpacing.ts";
 import { createPicker, type Pick } from "./seededPicker.ts";
 
@@ -15,9 +16,9 @@ function pickFault(pick: Pick, lastsMs: number): object {
 }
 
 /** A scenario whose searches are close to the cluster's capacity, or beyond it. */
-export function randomOverloadScenario(seed: number) {
+export function randomOverloadScenario(seed: number, longestTimeout?: Micros) {
   const pick = createPicker(seed);
-  const { slots, endMs } = drawFaultSchedule(seed, 7, 700);
+  const { slots, endMs } = drawFaultSchedule(seed, 7, 700, longestTimeout);
   const retries = () => ({
     retries: pick(0, 1, 3),
     retryBackoff: pick("0s", "70ms"),
@@ -57,7 +58,7 @@ export function randomOverloadScenario(seed: number) {
 }
 
 /** A scenario with a backup every 700 ms, bulk deletes, and restores to random times. */
-export function randomRestoreScenario(seed: number) {
+export function randomRestoreScenario(seed: number, longestTimeout?: Micros) {
   const pick = createPicker(seed);
   const restore = (now: number) => ({
     do: "restoreBackup",
@@ -66,7 +67,7 @@ export function randomRestoreScenario(seed: number) {
     ...pick({}, {}, {}, { only: pick("r1", "r2", "r3") }),
   });
   const deletion = () => ({ do: "deleteCategory", category: "Tents", client: pick("c1", "c2") });
-  const { slots, endMs } = drawFaultSchedule(seed, 9, 1_000);
+  const { slots, endMs } = drawFaultSchedule(seed, 9, 1_000, longestTimeout);
   const steps = slots.map(({ atMs, lastsMs }) => {
     const fault = pickFault(pick, lastsMs);
     return { at: `${atMs}ms`, ...pick(fault, fault, restore(atMs), restore(atMs), deletion()) };

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { seconds } from "../../../src/base/units.ts";
 import { evaluateReport } from "../../../src/cli/evaluateReport.ts";
 import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
 import { createTraceObserver } from "../../../src/cli/trace.ts";
@@ -59,7 +60,8 @@ describe("a recount from the trace", () => {
   });
 
   it.each(seeds.slice(0, caseCount(60, 1)))("agrees under overload and across restores, seed %i", (seed) => {
-    for (const file of [randomOverloadScenario(seed), randomRestoreScenario(seed)]) {
+    // The reference takes minutes for a run with the longest waits.
+    for (const file of [randomOverloadScenario(seed, seconds(3)), randomRestoreScenario(seed, seconds(3))]) {
       const { load, reads, clients } = runAndRecount(file);
       const attempts = clients.reads.attempts + clients.searches.attempts;
       expect(load?.attempts).toBe(attempts);
