@@ -9,7 +9,7 @@ import { parseDuration, serializeDuration } from "../formats/duration.ts";
 import { CHOICE_ORDER, upgradeGuesses } from "../lessons/choiceOrder.ts";
 import { actionCodec } from "../scenarios/actions/actionSchema.ts";
 import { commandsToActions } from "../scenarios/actions/commandsToActions.ts";
-import { eraOfModel } from "../scenarios/config/legacyDefaults.ts";
+import { eraOfModel, omitImpliedOptions } from "../scenarios/config/legacyDefaults.ts";
 import { encodeRunConfig, inputsDigest, runToScenario, scenarioToInputs } from "../scenarios/exportScenario.ts";
 import { decodeLesson, encodeLesson } from "../scenarios/lessons/lessonFile.ts";
 import { moveCount, puzzleFromFile, puzzleShape, puzzleToFile } from "../scenarios/lessons/puzzleFile.ts";
@@ -166,7 +166,7 @@ export function serializeRunDocument(content: RunContent): string {
     version: DOCUMENT_VERSION,
     model: inputs.modelVersion,
     run: {
-      ...runToScenario(inputs, { at: moment.at, speed }),
+      ...omitImpliedOptions(runToScenario(inputs, { at: moment.at, speed }), inputs.modelVersion),
       ...(lessonDefinition === undefined ? {} : encodeLesson(lessonDefinition, inputs.config.shards !== undefined)),
     },
     events: moment.eventCount,

@@ -71,6 +71,12 @@ export function eraOfModel(model: number): DefaultsEra {
   return model === 11 ? "model11" : "now";
 }
 
+/** A link names its model, which implies the newest option. Without that option, a short run still fits a QR code. */
+export function omitImpliedOptions(file: ScenarioFile, model: number): ScenarioFile {
+  const { membershipChecks, ...cluster } = file.cluster ?? {};
+  return eraOfModel(model) === "now" && membershipChecks === "complete" ? { ...file, cluster } : file;
+}
+
 /** Only the app writes `inclusive`. A file without it is handwritten and gets the current defaults. */
 export function eraOfFile({ inclusive }: Pick<ScenarioFile, "inclusive">): DefaultsEra {
   return inclusive === true ? "before" : "now";
