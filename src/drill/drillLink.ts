@@ -75,7 +75,9 @@ function parseDocument(json: unknown): ScenarioResult<readonly LinkedCluster[]> 
   const checkResult = document.safeParse(json, { reportInput: false });
   if (!checkResult.success)
     return toLinkProblem(formatScenarioProblem(problemFromZodIssues(json, checkResult.error.issues)));
-  const era = eraOfModel(checkResult.data.model);
+  // The defaults of model 11 only preserve run hashes. A drill has no hash, so it gets the corrected preset.
+  const { model } = checkResult.data;
+  const era = model === 11 ? "now" : eraOfModel(model);
   const clusters: LinkedCluster[] = [];
   for (const [index, entry] of checkResult.data.clusters.entries()) {
     const file = checkScenario({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...entry.setup }, era);

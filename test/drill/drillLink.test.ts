@@ -91,3 +91,11 @@ it("finds the recordings of a Cassandra run from before its failure detector", (
   const cluster = { preset: "cassandra", leaderless: { declareDownAfter: "0s", repairQuorum: "write" } } as const;
   expect(listRecordedRuns({ cluster }, "leader-crash")).toHaveLength(2);
 });
+
+it("drills the corrected Cassandra preset from a link of model 11", () => {
+  const link = "drill=1.AAAALAnUCJCbnbWCwxochkAm1EcocQCqp4GZubQAXMkgvAwse4HCoAhPBJZveSlFiUq1tbWxtQA";
+  expect(readDrillLink(link)).toEqual({
+    ok: true,
+    value: [{ name: "A", setup: { cluster: { preset: "cassandra" } } }],
+  });
+});
