@@ -72,7 +72,7 @@ function explainWeakReadRepair(cluster: ClusterConfig): string {
     : "";
 }
 
-/** An item that keeps concurrent versions is no register: a version that another had hidden can appear later. */
+/** Concurrent versions are not linearizable, because deleting one of them can reveal an older one. */
 function explainConcurrentVersions(cluster: ClusterConfig): string {
   return leaderlessConfigOf(cluster).conflictRule === "lastWrite" ? "" : "concurrent versions are kept";
 }

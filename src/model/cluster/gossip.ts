@@ -18,7 +18,7 @@ function isGossiping({ alive, conditions, incarnation }: ReplicaRecord): boolean
   return alive ? !conditions.paused : incarnation === 0;
 }
 
-/** The replicas whose gossip gets to `listener`, directly or through other replicas. */
+/** The replicas whose gossip reaches `listener`, directly or through other replicas. */
 function listHeardReplicas({ replicas, network }: ClusterState, listener: ReplicaId): readonly ReplicaId[] {
   const heardIds = [listener];
   for (const relay of heardIds) {
@@ -40,7 +40,7 @@ export function isKnownDead(replicas: readonly ReplicaRecord[], peer: ReplicaId,
 }
 
 /**
- * Tells each replica from when its silent peers count as down. Call this whenever a process or a link has changed.
+ * Tells each replica when its silent peers will count as down. Call this whenever a process or a link has changed.
  * `announcedId` is a replica that has just announced its shutdown, and therefore counts as down at once.
  */
 export function reviewGossip(state: ClusterState, announcedId?: ReplicaId): void {

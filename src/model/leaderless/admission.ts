@@ -1,4 +1,4 @@
-/** With `declareDownAfter`, a coordinator refuses a request for which too few replicas are up, as Cassandra does. */
+/** With `declareDownAfter`, a coordinator refuses a request if too few replicas are up, as Cassandra does. */
 
 import type { Address } from "../../base/ids.ts";
 import type { RequestId } from "../protocol/replication/log.ts";

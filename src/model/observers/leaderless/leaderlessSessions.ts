@@ -26,7 +26,7 @@ export interface LeaderlessViolation extends Omit<SessionViolation, "name" | "mi
   readonly name: VerdictName;
   /** Start of the write that the read missed. */
   readonly writtenAt: Micros | undefined;
-  /** From when the missed write may have been deleted; undefined if it was not. */
+  /** The earliest time at which the missed write may have been deleted; undefined if it was not. */
   readonly deletedAt: Micros | undefined;
 }
 

@@ -49,7 +49,7 @@ export interface LeaderlessTruth {
   readonly forgottenTallies: Map<string, WriteTally>;
   /** The newest delete of each item that any disk has had. A region may not know the write that has followed it. */
   readonly newestDeletes: Map<string, Version>;
-  /** The items of which some disk has forgotten a tombstone. */
+  /** The items whose tombstone has expired on at least one disk. */
   readonly expiredIds: Set<string>;
   /** Item id of each hint, by the id of the replica that keeps the hint and the hint's number there. */
   readonly itemIdByHint: Map<string, string>;

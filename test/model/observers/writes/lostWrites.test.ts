@@ -226,7 +226,7 @@ describe("losses caused by clock skew", () => {
     expect(reported).toBe(counted);
   });
 
-  it("include a write below the stamp of a delete that no disk has any more", () => {
+  it("include a write below the stamp of a delete that every disk has dropped", () => {
     const { counted, reported } = lossesByTheDocs(92, (rng) => millis(nextBetween(rng, 100, 600)));
     expect(reported).toBe(counted);
   });
