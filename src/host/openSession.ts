@@ -11,6 +11,7 @@ import type { UserCommand } from "../model/protocol/commands.ts";
 import { isImportedDataset } from "../model/protocol/dataset.ts";
 import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
 import type { Frame } from "../model/protocol/frame.ts";
+import { countNodes } from "../model/protocol/leaderless/standIns.ts";
 import type {
   CommandOutcome,
   QueryRun,
@@ -280,7 +281,7 @@ class WorkerSession implements PageSession {
     const lastRunId = this.#threads * RUN_IDS_PER_WORKER;
     this.#threads += 1;
     const { cluster, shards } = inputs.config;
-    const replicas = shards === undefined ? replicaIds(cluster.replicaCount) : [];
+    const replicas = shards === undefined ? replicaIds(countNodes(cluster)) : [];
     return new SimulationWorker(replicas, { lookahead: this.#usesLookahead, lastRunId }, () => this.#reportActivity());
   }
 

@@ -20,6 +20,7 @@ import type { Command } from "../../src/model/protocol/commands.ts";
 import type { ClusterConfig, LinkQuality, Region, RunConfig } from "../../src/model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless/leaderless.ts";
+import { countNodes } from "../../src/model/protocol/leaderless/standIns.ts";
 import { pick } from "./chaos.ts";
 import { drawFaultSpacing } from "./faultSpacing.ts";
 import {
@@ -130,6 +131,24 @@ export function randomGossipConfig(seed: number): RunConfig {
   return { ...config, cluster: { ...cluster, leaderless } };
 }
 
+/** Two to five replicas with stand-ins, and often with the options that delay or refuse requests. */
+export function randomSloppyConfig(seed: number): RunConfig {
+  const rng = rngStream(seed, StreamKind.faults, 8);
+  const drawConfig = pick(rng, [randomLeaderlessConfig, randomLinearizableConfig, randomGossipConfig]);
+  const { cluster, ...config } = drawConfig(seed);
+  const replicaCount = nextBetween(rng, 2, 5);
+  const quorums = { writeQuorum: pickQuorum(rng, replicaCount), readQuorum: pickQuorum(rng, replicaCount) };
+  const leaderless: LeaderlessConfig = {
+    ...leaderlessConfigOf(cluster),
+    ...{ quorumOf: "all", sloppyQuorum: nextChance(rng, 0.9), bootstrap: nextChance(rng, 0.2) },
+  };
+  const standIns = nextBetween(rng, 1, 2);
+  return {
+    ...config,
+    cluster: { ...cluster, regions: [], metadata: undefined, replicaCount, ...quorums, standIns, leaderless },
+  };
+}
+
 /** Two to five replicas whose settings guarantee Linearizability, and few requests, so that tombstones can expire. */
 export function randomLinearizableConfig(seed: number): RunConfig {
   const rng = rngStream(seed, StreamKind.faults, 6);
@@ -188,7 +207,7 @@ function chooseSchedule(seed: number): FaultSchedule {
 
 function buildFault(kind: LeaderlessFault, rng: RngState, { state }: InlineRun): Command {
   const { cluster, workload } = state.config;
-  const ids = replicaIds(cluster.replicaCount);
+  const ids = replicaIds(countNodes(cluster));
   const replicaId = pick(rng, ids);
   const client = pick(rng, clientIds(workload.clients));
   const itemId = pick(rng, CONTENDED_DATASET.items).id;
@@ -221,8 +240,10 @@ function buildFault(kind: LeaderlessFault, rng: RngState, { state }: InlineRun):
         writeQuorum: pickQuorum(rng, cluster.replicaCount),
         readQuorum: pickQuorum(rng, cluster.replicaCount),
       };
-    case "setLeaderless":
-      return { kind, settings: { ...anySettings(rng), quorumOf: pick(rng, ["all", "region"]) } };
+    case "setLeaderless": {
+      const settings = { ...anySettings(rng), quorumOf: pick(rng, ["all", "region"] as const) };
+      return { kind, settings: cluster.standIns ? { ...settings, sloppyQuorum: nextChance(rng, 0.7) } : settings };
+    }
     case "setNetwork":
       return { kind, quality: anyQuality(rng) };
     case "setCosts":

@@ -1,4 +1,5 @@
 /** Runs a leaderless cluster with given settings under random faults, and then lets it converge. */
+
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
 import { type RngState, randomIntBelow, rngStream, StreamKind } from "../../src/base/rng.ts";
 import { addTime, type Micros, millis, seconds } from "../../src/base/units.ts";
@@ -11,6 +12,7 @@ import type { ClusterConfig, RunConfig } from "../../src/model/protocol/config/c
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { VerdictName } from "../../src/model/protocol/guarantees/verdict.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless/leaderless.ts";
+import { isStandIn } from "../../src/model/protocol/leaderless/standIns.ts";
 import { chooseLongestTimeout, drawFaultSpacing } from "./faultSpacing.ts";
 
 const { items, ...colours } = datasetByName("colours");
@@ -122,8 +124,9 @@ export function runLeaderlessWithFaults(parts: LeaderlessRunOptions): Leaderless
 
 /** Whether all replicas hold the same data, including tombstones. */
 export function areReplicasEqual({ run }: LeaderlessRun): boolean {
-  const all = [...run.replicas.values()].map((replica) => (replica.role === "peer" ? replica.leaves.join() : ""));
-  return all.length === run.state.replicas.length && new Set(all).size === 1;
+  const replicas = [...run.replicas.values()].filter(({ id, config }) => !isStandIn(config, id));
+  const trees = new Set(replicas.map((replica) => (replica.role === "peer" ? replica.leaves.join() : "")));
+  return run.replicas.size === run.state.replicas.length && trees.size === 1;
 }
 
 export function listViolatedGuarantees({ run, monitor }: LeaderlessRun): readonly VerdictName[] {

@@ -78,16 +78,11 @@ export function changeHints(
 }
 
 /**
- * Time at which the replica next has to act by itself. The maps `openOperations` and `unconfirmedWrites` are sorted by
+ * Time at which the replica next has to act by itself. The maps `openOperations` and `overdueTimes` are sorted by
  * time.
  */
-export function nextMaintenanceAt({
-  openOperations,
-  unconfirmedWrites,
-  compareAt,
-  hintRoundAt,
-}: LeaderlessState): Micros {
+export function nextMaintenanceAt({ openOperations, overdueTimes, compareAt, hintRoundAt }: LeaderlessState): Micros {
   const deadline = openOperations.values().next().value?.deadline ?? NEVER;
-  const hintAt = unconfirmedWrites.values().next().value ?? NEVER;
-  return minTime(minTime(compareAt, hintRoundAt), minTime(deadline, hintAt));
+  const overdueAt = overdueTimes.values().next().value ?? NEVER;
+  return minTime(minTime(compareAt, hintRoundAt), minTime(deadline, overdueAt));
 }

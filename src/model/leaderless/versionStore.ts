@@ -29,6 +29,12 @@ export function getVersions(
   return item === undefined ? [] : [{ id, version: item.version, item, requestId: 0, seen: [] }];
 }
 
+/** All versions of an item on this replica, including `stored`, even if a newer version has replaced that one. */
+export function versionsIncluding(holder: VersionStore, stored: StoredVersion): readonly StoredVersion[] {
+  const versions = getVersions(holder, stored.id);
+  return versions.includes(stored) ? versions : [...versions, stored];
+}
+
 /** Replaces the versions of the item `id` by `storedVersions`, and updates the hash tree and the shown items. */
 export function setVersions(holder: VersionStore, id: string, storedVersions: readonly StoredVersion[]): void {
   const { store, versions, leaves, config } = holder;

@@ -170,7 +170,8 @@ export class SearchMeter {
         (probe) =>
           probe.role !== "peer" ||
           antiEntropy ||
-          (hintedHandoff && probe.hints.length + probe.unconfirmedWrites.size > 0),
+          ((hintedHandoff || state.config.cluster.standIns !== undefined) &&
+            probe.hints.length + probe.overdueTimes.size > 0),
       );
     });
   }

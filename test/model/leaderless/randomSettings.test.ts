@@ -10,6 +10,7 @@ import {
   randomLinearizableConfig,
   randomMetadataConfig,
   randomReturningConfig,
+  randomSloppyConfig,
   runLeaderlessFuzz,
 } from "../../support/leaderlessFuzzer.ts";
 import { areReplicasEqual, listViolatedGuarantees, listViolatedProperties } from "../../support/leaderlessRuns.ts";
@@ -48,6 +49,7 @@ describe("a leaderless cluster in random settings", () => {
   it.each([
     ["settings that guarantee Linearizability", randomLinearizableConfig],
     ["a failure detector", randomGossipConfig],
+    ["stand-ins", randomSloppyConfig],
   ])("does so with %s", (_name, drawConfig) => {
     const seeds = Array.from({ length: caseCount(1_000, 6) }, (_, at) => at + 1);
     expect(seeds.flatMap((seed) => findProblems(seed, drawConfig).map((what) => `seed ${seed}: ${what}`))).toEqual([]);

@@ -44,6 +44,7 @@ const DEFAULT_ADVICE: Advice = {
   unsharded: 'Remove this action, or add "shards".',
   sharded: 'Remove this action or "shards".',
   conflictRule: 'Set "conflictRule" to "lastWrite".',
+  standIns: 'Remove this action or "cluster.standIns".',
 };
 
 /** Advice for the commands that have a close alternative. */

@@ -18,9 +18,10 @@ export type Support =
 
 /**
  * `title` is the Markdown that names the row in the manual. With `perShard`, the page offers the feature for one shard
- * at a time, and only lessons, which cannot open a shard, lack it.
+ * at a time, and only lessons, which cannot open a shard, lack it. `standIns` is the reason why a cluster with stand-ins
+ * lacks the feature.
  */
-export type FeatureRow = { readonly title: string; readonly perShard?: true } & Readonly<
+export type FeatureRow = { readonly title: string; readonly perShard?: true; readonly standIns?: string } & Readonly<
   Record<FeatureColumn, Support>
 >;
 
@@ -105,6 +106,14 @@ export const FEATURES = {
     unsharded: true,
     sharded: true,
   },
+  standIns: {
+    title: "Stand-ins and sloppy quorums",
+    raft: "Only a leaderless cluster can have stand-ins.",
+    primaryBackup: "Only a leaderless cluster can have stand-ins.",
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster does not support stand-ins.",
+  },
   overload: {
     title: "Retries, load balancing, queue options and the load diagram",
     raft: true,
@@ -160,6 +169,7 @@ export const FEATURES = {
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not support regions.",
+    standIns: "A cluster with stand-ins does not support regions.",
   },
   distance: {
     title: "Moving a replica away (`distance`)",
@@ -176,6 +186,7 @@ export const FEATURES = {
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not support manual membership changes.",
+    standIns: "A cluster with stand-ins does not support membership changes.",
   },
   membershipRules: {
     title: "Joint consensus and the other membership rules",
@@ -307,5 +318,11 @@ export const FEATURES = {
     sharded: "Phones cannot simulate a sharded cluster.",
   },
 } satisfies Readonly<Record<string, FeatureRow>>;
+
+/** The options without a row that a cluster with stand-ins cannot have, each with the reason. */
+export const STAND_IN_CONFLICTS = {
+  preset: "No database preset has stand-ins.",
+  metadata: "A cluster with stand-ins does not support a leader of the metadata.",
+} as const;
 
 export type Feature = keyof typeof FEATURES;

@@ -2,19 +2,20 @@
 
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../leaderless/leaderless.ts";
 import { type ProtocolSettings, protocolOf } from "./clusterTraits.ts";
-import { FEATURES, type Feature, type FeatureColumn, type Support } from "./featureTable.ts";
+import { FEATURES, type Feature, type FeatureColumn, type FeatureRow, type Support } from "./featureTable.ts";
 
 /** The parts of a `RunConfig` that decide which features it has. */
 export interface ClusterShape {
   readonly cluster: ProtocolSettings & {
     readonly leaderless?: { readonly conflictRule?: LeaderlessConfig["conflictRule"] | undefined } | undefined;
+    readonly standIns?: number | undefined;
   };
   readonly shards?: object | undefined;
 }
 
 export interface FeatureGap {
   /** What would have to change for the feature to work. */
-  readonly cause: FeatureColumn | "conflictRule";
+  readonly cause: FeatureColumn | "conflictRule" | "standIns";
   readonly reason: string;
 }
 
@@ -36,8 +37,17 @@ export function findShardingConflict(feature: Feature, { cluster, shards }: Clus
   return findGapIn(feature, shards === undefined ? "unsharded" : "sharded", cluster);
 }
 
+function findStandInConflict(feature: Feature, { cluster }: ClusterShape): FeatureGap | undefined {
+  const { standIns: reason }: FeatureRow = FEATURES[feature];
+  return cluster.standIns === undefined || reason === undefined ? undefined : { cause: "standIns", reason };
+}
+
 export function findFeatureGap(feature: Feature, config: ClusterShape): FeatureGap | undefined {
-  return findShardingConflict(feature, config) ?? findProtocolGap(feature, config.cluster);
+  return (
+    findShardingConflict(feature, config) ??
+    findProtocolGap(feature, config.cluster) ??
+    findStandInConflict(feature, config)
+  );
 }
 
 export function whyUnsupported(feature: Feature, config: ClusterShape): string | undefined {

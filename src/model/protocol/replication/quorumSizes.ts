@@ -14,6 +14,7 @@ import {
   scaleQuorum,
   usesRegionalQuorums,
 } from "../config/effectiveConfig.ts";
+import { countUsableStandIns } from "../leaderless/standIns.ts";
 import { mayDegrade, mayDropFollowers } from "./quorumRules.ts";
 
 /** The default for W and R: the smallest size at which any two quorums overlap. */
@@ -27,12 +28,12 @@ export function countVotesToElect(voters: number): number {
 }
 
 /**
- * The size to which `excludeAfter` can shrink W or R. A majority of the machines that vote on the metadata remains, but
- * a shard or region may have few of them.
+ * The fewest replicas in a quorum of W or R. Stand-ins can replace all but one. With `excludeAfter`, a majority of the
+ * machines that vote on the metadata remains, but a shard or region may have few of them.
  */
 export function findSmallestQuorum(config: ClusterConfig, size: number, voters = config.replicaCount): number {
   const metadata = metadataOf(config);
-  if (metadata?.excludeAfter === undefined) return size;
+  if (metadata?.excludeAfter === undefined) return Math.max(Math.min(size, 1), size - countUsableStandIns(config));
   const electorate = Math.min(voters, metadata.voters ?? voters);
   const remaining = config.shard !== undefined || usesRegionalQuorums(config) ? 1 : majorityOf(electorate);
   return resizeQuorum(config, size, voters, remaining);

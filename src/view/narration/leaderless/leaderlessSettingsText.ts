@@ -28,6 +28,7 @@ export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
     READ_REPAIR_TEXT[readRepair],
     settings.askBeforeWriting ? "coordinators read before writing" : "timestamps come from the coordinator’s clock",
     hintedHandoff ? "hinted handoff is on" : "hinted handoff is off",
+    ...(settings.sloppyQuorum ? ["stand-ins count towards W and R"] : []),
     ...(hintedHandoff && settings.hintInterval ? [`hints leave every ${formatDuration(settings.hintInterval)}`] : []),
     ...(settings.forwardSearchesFor ? ["a search that needs one replica is forwarded to a random one"] : []),
     ...(declareDownAfter ? [`a silent replica counts as down after ${formatDuration(declareDownAfter)}`] : []),

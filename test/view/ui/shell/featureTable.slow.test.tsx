@@ -46,6 +46,7 @@ const CLUSTERS = {
   controller: { cluster: { controller: {} } },
   leaderless: { cluster: LEADERLESS },
   "leaderless with siblings": { cluster: { ...LEADERLESS, leaderless: { conflictRule: "siblings" } } },
+  "leaderless with stand-ins": { cluster: { ...LEADERLESS, standIns: 2, leaderless: { sloppyQuorum: true } } },
   "sharded Raft": { cluster: {}, shards: SHARDS },
   "sharded with a controller": { cluster: { controller: {} }, shards: SHARDS },
   "sharded leaderless": { cluster: LEADERLESS, shards: SHARDS },
@@ -171,6 +172,7 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   readPolicy: [withActions({ do: "setPolicy", readPolicy: "leader" })],
   degradedMode: [withActions({ do: "setDegrade", on: true })],
   leaderlessSettings: [withActions({ do: "setLeaderless", hintedHandoff: false })],
+  standIns: [withOption({ standIns: 2 })],
   overload: [
     withActions({ do: "setRetries", retries: 2 }),
     withActions({ do: "setLoadBalancing", loadBalancing: "roundRobin" }),
@@ -226,7 +228,7 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   phoneRuns: [exercise],
 };
 
-const EVERY_COMMIT = ["Raft", "leaderless", "sharded with a controller"];
+const EVERY_COMMIT = ["Raft", "leaderless", "leaderless with stand-ins", "sharded with a controller"];
 
 describe.each(Object.entries(CLUSTERS).filter(([name]) => isLongSuite || EVERY_COMMIT.includes(name)))(
   "a %s cluster",
