@@ -8,8 +8,12 @@ import type { CardText } from "./replicaCard.ts";
 import { type InlineIcons, repeatPath, type TextSpan } from "./textLine.ts";
 
 /** The count includes versions that were never acknowledged, so it does not say "stale". */
+export function formatLacking(stale: number): string {
+  return stale === 0 ? "" : `lacks ${formatCount(stale)}`;
+}
+
 function buildLackingSpan(stale: number): TextSpan {
-  return { text: stale === 0 ? "" : `lacks ${formatCount(stale)}`, className: "warning small" };
+  return { text: formatLacking(stale), className: "warning small" };
 }
 
 /** The plain drawing shows only problems and stored hints. */

@@ -1,8 +1,8 @@
-/** Draws a leaderless replica. Its glyph shows how much it is missing, and its card shows recently written items. */
+/** Draws a leaderless replica. Its glyph shows how much it is missing, and its card says why. */
 import type { ReplicaLayout } from "../../../layout/stage/stageLayout.ts";
 import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { FlickerFilter } from "./flickerFilter.ts";
-import { detailedLeaderlessCardText, simpleLeaderlessCardText } from "./leaderlessCardText.ts";
+import { detailedLeaderlessCardText, formatLacking, simpleLeaderlessCardText } from "./leaderlessCardText.ts";
 import { createLeaderlessGlyph } from "./leaderlessGlyph.ts";
 import type { LeaderlessViewModel } from "./leaderlessViewModel.ts";
 import { createRecentItemsRow } from "./recentItemsRow.ts";
@@ -13,6 +13,7 @@ import { glyphTextMetrics } from "./replicaGlyph.ts";
 export function createLeaderlessFigure(parent: Element, replicaId: number) {
   const body = createReplicaElement(parent, replicaId, createLeaderlessGlyph);
   const card = createReplicaCard(body.element, createRecentItemsRow);
+  card.element.classList.add("stage-peer-card");
   const gapFilter = new FlickerFilter();
   const writeFilter = new FlickerFilter();
   let sizes: StageSizes | undefined;
@@ -42,12 +43,16 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
       isDown: displayModel.isDown,
       missingCount: isBehind ? displayModel.missingCount : 0,
       ranges: isBehind ? displayModel.ranges : displayModel.ranges.map(() => true),
-      hue: isUnsettled ? displayModel.unsettledHue : undefined,
+      // The followed item's label takes the place of the words that explain the colour, and says more.
+      hue: isUnsettled && !sizes.hidesLog ? displayModel.unsettledHue : undefined,
     });
-    card.cells.draw(displayModel.cells, markedId, isAnimated);
+    // The cells need the legend, which comes with protocol marks.
+    const cells = sizes.detail === "plain" ? [] : displayModel.cells;
+    card.cells.draw(cells, markedId, isAnimated);
     const replication = isUnsettled ? displayModel.replication : undefined;
-    if (!body.isTextThrottled(`${stateText} ${replication?.storedCount}`, uiState)) {
-      card.widen(displayModel.cells.length * sizes.cellWidth);
+    const writer = isUnsettled && sizes.detail === "plain" ? model.unsettledWriter : undefined;
+    if (!body.isTextThrottled(`${stateText} ${replication?.storedCount} ${writer}`, uiState)) {
+      card.widen(cells.length * sizes.cellWidth);
       const { detail, isTerse, hasNote } = sizes;
       const isFull = detail === "full";
       // A disc that is too small for the word leaves the count to the card.
@@ -55,6 +60,9 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
         isBehind && !displayModel.isDown && !glyphTextMetrics(sizes.discRadius).showsTermWord
           ? displayModel.missingCount
           : 0;
+      const colourText = writer === undefined ? "" : isTerse ? "new write" : `new write via ${writer}`;
+      // A card with only this row has no other place for the count.
+      card.labelCells(sizes.visibleParts === "log" && detail === "plain" ? formatLacking(staleCount) : colourText);
       const showsLowerRow = isFull || (detail === "short" && isOpen);
       // The followed item's label counts its own hints, and a second count would seem to contradict it.
       const shownModel = sizes.copySpace ? { ...displayModel, hints: undefined } : displayModel;

@@ -1,11 +1,11 @@
 /**
- * A leaderless replica's glyph: its name and number of stale items, inside a ring of hash ranges. The disc is coloured
- * while the replica has a write that has not reached every replica.
+ * A leaderless replica's glyph: its name and number of stale items. Protocol marks add a ring of hash ranges. The disc
+ * is coloured while the replica has a write that has not reached every replica.
  */
 import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
-import { formatCount } from "../../../store/format.ts";
 import { appendSvg, setVisible, writeAttribute, writeText } from "./domUpdates.ts";
 import { createHashRangeRing } from "./hashRangeRing.ts";
+import { formatLacking } from "./leaderlessCardText.ts";
 import { createGlyphBase, glyphTextMetrics } from "./replicaGlyph.ts";
 
 /** The values to show, after short-lived states have been filtered out. */
@@ -37,15 +37,14 @@ export function createLeaderlessGlyph(parent: Element) {
     writeAttribute(element, "data-shape", isDown ? "dead" : "peer");
     writeAttribute(element, "data-hue", hue ?? "settled");
     const isMissingItems = missingCount > 0;
-    // The plain picture shows the ring only when something is missing.
-    setVisible(ringLayer, !isDown && (isMissingItems || sizes.detail !== "plain"));
+    setVisible(ringLayer, !isDown && sizes.detail !== "plain");
     ring.draw(ranges);
     setVisible(name, !isDown);
     writeText(name, label);
     const { showsTermWord, nameY } = glyphTextMetrics(sizes.discRadius);
     writeAttribute(name, "y", isMissingItems && showsTermWord ? nameY : 0);
     setVisible(termLabel, !isDown && isMissingItems && showsTermWord);
-    writeText(termLabel, `lacks ${formatCount(missingCount)}`);
+    writeText(termLabel, formatLacking(missingCount));
   };
 
   return { resize, draw };

@@ -43,6 +43,8 @@ export interface LeaderlessViewModel {
   readonly hue: number;
   /** The colour of the disc. See {@link findUnsettledHue}. */
   readonly unsettledHue: number | undefined;
+  /** The name of the coordinator whose colour the disc has. */
+  readonly unsettledWriter: string | undefined;
   /** A short status such as "down". Empty for a healthy member. */
   readonly state: string;
   /** Describes the last write that the replica coordinated, or the client waiting for its response. */
@@ -139,20 +141,23 @@ function newestOf(items: readonly WrittenItem[]): WrittenItem | undefined {
 }
 
 /** Beside a followed item's label, the colour of another item's write would seem to contradict it. */
-function findFollowedHue({ copies }: FollowedItem, id: ReplicaId, cluster: ClusterConfig): number | undefined {
+function findFollowedWriter({ copies }: FollowedItem, id: ReplicaId): ReplicaId | undefined {
   const { writer, applied = [] } = copies.find(({ replicaId }) => replicaId === id) ?? {};
   const isSettled = copies.every((other) => other.applied[0]?.number === applied[0]?.number);
-  return writer === undefined || isSettled ? undefined : coordinatorHue(writer, cluster);
+  return isSettled ? undefined : writer;
+}
+
+function findUnsettledWriter({ itemStatuses }: LeaderlessFrame, items: readonly WrittenItem[]): ReplicaId | undefined {
+  return newestOf(items.filter((_, index) => itemStatuses[index] === "newest"))?.version.stamp?.coordinator;
 }
 
 /** The colour of the newest write that a replica has and another lacks, so replicas with the same data look alike. */
 export function findUnsettledHue(
-  { itemStatuses }: LeaderlessFrame,
+  peer: LeaderlessFrame,
   writtenItems: readonly WrittenItem[],
   cluster: ClusterConfig,
 ): number | undefined {
-  const writer = newestOf(writtenItems.filter((_, index) => itemStatuses[index] === "newest"))?.version.stamp
-    ?.coordinator;
+  const writer = findUnsettledWriter(peer, writtenItems);
   return writer === undefined ? undefined : coordinatorHue(writer, cluster);
 }
 
@@ -182,6 +187,8 @@ export function buildLeaderlessViewModel(
   const hintCount = peer.hints.reduce((sum, hint) => sum + hint.count, 0);
   const isIsolated = context.isolated.has(replicaId);
   const nonVoter = describeNonVoter(replica, []);
+  const { followedItem } = context.frame;
+  const writer = followedItem ? findFollowedWriter(followedItem, replicaId) : findUnsettledWriter(peer, writtenItems);
   const model = {
     nonVoter,
     name,
@@ -190,9 +197,8 @@ export function buildLeaderlessViewModel(
     lagText: nonVoter === undefined && replica.lag >= LONG_LAG ? formatDuration(replica.lag) : "",
     ranges: peer.ranges,
     hue: coordinatorHue(replicaId, cluster),
-    unsettledHue: context.frame.followedItem
-      ? findFollowedHue(context.frame.followedItem, replicaId, cluster)
-      : findUnsettledHue(peer, writtenItems, cluster),
+    unsettledHue: writer === undefined ? undefined : coordinatorHue(writer, cluster),
+    unsettledWriter: writer === undefined || !alive ? undefined : displayName(writer),
     state: !alive
       ? "down"
       : isIsolated

@@ -6,7 +6,7 @@ import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { formatCoordinator, type LaneValues, type ScreenReaderPhrases } from "./laneValues.ts";
+import type { LaneValues, ScreenReaderPhrases } from "./laneValues.ts";
 
 /** The parts of the timeline that depend on the cluster type. */
 export interface AxisKind extends ScreenReaderPhrases {
@@ -38,13 +38,13 @@ export const AXIS_KINDS: Readonly<Record<ClusterKind, AxisKind>> = {
   },
   leaderless: {
     hasTerms: false,
-    band: "Via",
+    band: "Writes",
     queue: "Stale",
     longQueueName: "Missing or stale items",
-    bandText: ({ write }) => formatCoordinator(write),
+    bandText: ({ write }) => (write?.writer === undefined ? "–" : `via ${displayName(write.writer)}`),
     bandReplicaOf: ({ write }) => write?.writer,
     describeBand: ({ write }) =>
-      `last write coordinated by ${formatCoordinator(write).replace("–", "an unknown replica")}`,
+      `last write coordinated by ${write?.writer === undefined ? "an unknown replica" : displayName(write.writer)}`,
     queueName: "missing or stale items",
     keepsWrites: true,
   },

@@ -224,11 +224,6 @@ export function formatValueWithReplica({ value, replicaName }: LaneText): string
   return replicaName === undefined ? value : `${value} ${replicaName}`;
 }
 
-/** Name of the replica that accepted a write, such as "r2"; a dash when it is unknown. */
-export function formatCoordinator(write: WriteSample | undefined): string {
-  return write?.writer === undefined ? "–" : displayName(write.writer);
-}
-
 /** The values of every replica in one lane, such as "r1 0 ms · r2 12 ms · r3 –". */
 export function formatAllReplicas({ rows }: LaneValues, lane: keyof ReplicaRows): string {
   const text = (value: number, slot: number) =>

@@ -29,6 +29,7 @@ export interface AxisPaintData {
   readonly shards?: readonly (readonly LeaderInterval[])[] | undefined;
   /** Used to colour writes by coordinator. Undefined for a leader-based cluster. */
   readonly leaderlessConfig: ClusterConfig | undefined;
+  readonly showsProtocolMarks: boolean;
   /** The replica whose lines are highlighted; undefined if there is no such replica. */
   readonly highlighted: ReplicaId | undefined;
   readonly palette: Palette;

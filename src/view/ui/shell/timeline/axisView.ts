@@ -254,14 +254,14 @@ export class AxisView {
 
   #paint(window: TimeWindow, nowX: number, playheadX: number): void {
     const { elements, rows } = this.#parts;
-    const { lanes, lanesVersion, runId } = this.#state;
+    const { lanes, lanesVersion, runId, showsProtocolMarks } = this.#state;
     const { size, resolution: ratio, palette } = this.#plot;
     const endPixel = Math.round(nowX * ratio);
     const paintKey = `${window.start} ${window.span} ${endPixel} ${Math.round(playheadX * ratio)} ${this.#width}`;
     const shards = this.#shards;
     const outages = this.#outages;
     const greyTerms = this.#shownFrame && listGreyTerms(this.#shownFrame);
-    const key = `${runId} ${lanesVersion} ${paintKey} ${this.#emphasisedId} ${greyTerms}`;
+    const key = `${runId} ${lanesVersion} ${paintKey} ${this.#emphasisedId} ${greyTerms} ${showsProtocolMarks}`;
     if (key === this.#paintedKey) return;
     this.#paintedKey = key;
     fitCanvas(elements.canvas, { width: size.width, height: rows.height }, ratio);
@@ -282,6 +282,7 @@ export class AxisView {
       shards,
       outages,
       leaderlessConfig: this.#leaderless,
+      showsProtocolMarks,
       highlighted: this.#emphasisedId,
       xOf: (time: number) => timeToX(window, width, time),
     };

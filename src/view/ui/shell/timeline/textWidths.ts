@@ -8,13 +8,13 @@ const widthCache = new WeakMap<Palette, Record<"label" | "strong", Map<string, n
 
 const MAX_CACHED_WIDTHS = 500;
 
+export interface TextContext {
+  font: string;
+  measureText(text: string): { readonly width: number };
+}
+
 /** The width of `text` in CSS pixels, in the normal or bold font of `palette`. This may change the font of `context`. */
-export function textWidth(
-  context: CanvasRenderingContext2D,
-  palette: Palette,
-  fontKind: "label" | "strong",
-  text: string,
-): number {
+export function textWidth(context: TextContext, palette: Palette, fontKind: "label" | "strong", text: string): number {
   const faces = widthCache.get(palette) ?? { label: new Map<string, number>(), strong: new Map<string, number>() };
   widthCache.set(palette, faces);
   const widths = faces[fontKind];

@@ -74,6 +74,7 @@ export function buildPaintData(history: AxisHistory, pixelRatio = 1): AxisPaintD
       palette: TEST_PALETTE,
       leaderIntervals: buildLeaderIntervals(leaderships),
       leaderlessConfig: undefined,
+      showsProtocolMarks: false,
     },
     playheadX: timeToX(window, WIDTH, now),
     lanes: { samples, recalls, writes, leaderships, marks: [] },

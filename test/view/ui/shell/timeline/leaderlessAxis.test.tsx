@@ -28,7 +28,7 @@ describe("the axis without a leader", () => {
       replica.replicaId === r4 ? { ...replica, lag: millis(700), queueDepth: 3 } : replica,
     );
     await renderPart(<TimePanel />, { frame: { ...leaderlessFive, replicas, writes } });
-    expect(row(/^Via/)).toBe("r2");
+    expect(row(/^Writes/)).toBe("via r2");
     expect(row(/^Stale/)).toBe("3");
     expect(screen.queryByText(/^(Term|Queue)/, { selector: "dt" })).not.toBeInTheDocument();
     const spoken = screen.getByRole("slider", { name: "Playhead" }).getAttribute("aria-valuetext");

@@ -20,6 +20,7 @@ export const LEADERLESS_MARK_LABELS = {
   unsettledInRegion: "missing on some replicas",
   fewCopies: "on fewer than W replicas",
   settled: "on every replica",
+  coordinator: "colour: a write’s coordinator",
 } as const;
 
 export type LeaderlessMark = keyof typeof LEADERLESS_MARK_LABELS;
@@ -35,6 +36,7 @@ export const MARK_CELLS: Partial<Readonly<Record<LeaderlessMark, Partial<ItemCel
   unsettledInRegion: { state: "newest" },
   fewCopies: { state: "taken" },
   settled: { state: "everywhere" },
+  coordinator: { state: "newest" },
 };
 
 /** The marks that a frame uses, beginning with the marks for problems. */
@@ -57,6 +59,8 @@ export function listLeaderlessMarks(frame: Frame): readonly LeaderlessMark[] {
     unsettledInRegion: hasStatus("newest") && replicas.length > HUE_COUNT,
     fewCopies: hasStatus("newest") && recentWrites.some(({ replicaCount }) => replicaCount < writeQuorum),
     settled: hasStatus("everywhere"),
+    // The timeline keeps the colour of a write that every replica has.
+    coordinator: recentWrites.length > 0 && replicas.length <= HUE_COUNT,
   };
   return Object.keys(LEADERLESS_MARK_LABELS)
     .filter(isLeaderlessMark)

@@ -119,7 +119,7 @@ export function buildLegendContent(
     const marks = [
       ...(isTooFast && frame.isPlaying ? (["traffic"] as const) : []),
       ...listMemberRoles(frame),
-      ...listLeaderlessMarks(frame),
+      ...(isDetailed ? listLeaderlessMarks(frame) : []),
       ...listIndexMarks(frame),
     ];
     // An envelope is explained only once.

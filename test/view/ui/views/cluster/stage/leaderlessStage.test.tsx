@@ -1,8 +1,8 @@
 // Tests the accessible names, glyphs, cards and legend of a leaderless cluster's stage.
-import { screen, within } from "@testing-library/react";
+import { act, screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../../../src/base/assert.ts";
-
+import { buildLegendContent } from "../../../../../../src/view/ui/views/cluster/stage/legendContent.ts";
 import { aClient, anOperation, c2, healthyTrio, r1, r2, r3 } from "../../../../../support/frames.ts";
 import {
   aLeaderlessReplica,
@@ -84,7 +84,7 @@ describe("a leaderless replica", () => {
 
   it("does not flicker with short-lived states at real-time speed", async () => {
     await renderStage({ frame: { ...leaderlessFive, isPlaying: true, playbackRate: 1 } });
-    expect(inside(figure(/replica r4/), ".stage-term")).toHaveTextContent("0");
+    expect(isShown(inside(figure(/replica r4/), ".stage-term"))).toBe(false);
     expect(inside(figure(/replica r2/), ".stage-glyph")).toHaveAttribute("data-hue", "settled");
     expect(isShown(inside(figure(/replica r2/), ".stage-item-frame"))).toBe(false);
   });
@@ -132,6 +132,28 @@ describe("the legend of a leaderless cluster", () => {
       recentWrites: [aWrittenItem(r1, 1, 3)],
       replicas: [aLeaderlessReplica(r1, "="), aLeaderlessReplica(r2, "="), aLeaderlessReplica(r3, "=")],
     });
-    expect(legend.getAllByRole("listitem").map((item) => item.textContent)).toEqual(["on every replica"]);
+    expect(legend.getAllByRole("listitem").map((item) => item.textContent)).toEqual([
+      "on every replica",
+      "colour: a write’s coordinator",
+    ]);
+  });
+});
+
+describe("a leaderless cluster without protocol marks", () => {
+  it("has no cells or rings, and says what the colour of a disc means", async () => {
+    const { services } = await renderStage({ frame: leaderlessTrouble });
+    const rings = () => [...document.querySelectorAll(".stage-figure g:has(> .stage-range)")].filter(isShown);
+    expect(rings()).toHaveLength(2);
+    act(() => services.store.getState().toggleProtocolMarks());
+    expect(rings()).toEqual([]);
+    expect([...document.querySelectorAll(".stage-item")].filter(isShown)).toEqual([]);
+    expect(inside(figure(/replica r2/), ".stage-glyph")).toHaveAttribute("data-hue", "2");
+    expect(within(figure(/replica r2/)).getByText("new write via r2")).toBeInTheDocument();
+    expect(figure(/replica r1/)).not.toHaveTextContent("new write");
+    expect(figure(/replica r1/)).toHaveTextContent("lacks 3");
+  });
+
+  it("lists none of those marks in a presentation's legend", () => {
+    expect(buildLegendContent(leaderlessTrouble, new Map(), false, false).marks).toEqual([]);
   });
 });
