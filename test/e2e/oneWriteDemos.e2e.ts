@@ -1,6 +1,6 @@
-// Performs four textbook figures by hand from the first screen, and counts the clicks.
+// Performs textbook figures by hand from the first screen, and counts the clicks.
 import type { Locator, Page } from "@playwright/test";
-import { clock, replica, replicas } from "./appDriver.ts";
+import { clock, disableFullscreen, replica, replicas } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 const MAX_CLICKS = 16;
@@ -8,8 +8,9 @@ const MAX_STEPS = 60;
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-async function startDemo(page: Page) {
+async function startDemo(page: Page, { keepsTraffic = false } = {}) {
   await page.emulateMedia({ reducedMotion: "reduce" });
+  await disableFullscreen(page);
   await page.goto("./");
   await expect(clock(page)).toBeVisible();
   const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).first();
@@ -26,13 +27,13 @@ async function startDemo(page: Page) {
     }
   };
   const readScreen = async () => `${await story.innerText()} ${await clock(page).innerText()}`;
-  const stepUntil = async (text: RegExp) => {
-    for (let step = 0; step < MAX_STEPS && !text.test(await story.innerText()); step += 1) {
+  const stepUntil = async (text: RegExp, place = story) => {
+    for (let step = 0; step < MAX_STEPS && !text.test(await place.innerText()); step += 1) {
       const before = await readScreen();
       await button("Next step").click();
       await expect.poll(readScreen).not.toBe(before);
     }
-    await expect(story).toContainText(text);
+    await expect(place).toContainText(text, { useInnerText: true });
   };
   const send = async (name: string, until: RegExp) => {
     await click(name);
@@ -40,8 +41,9 @@ async function startDemo(page: Page) {
     await stepUntil(until);
   };
   // Without other traffic, nobody else changes the product while the test waits for a repair.
-  await click("Write", page.getByRole("switch", { name: "Other traffic" }));
-  return { click, send, stepUntil, story, list: page.getByRole("region", { name: "Writes and reads" }) };
+  await click("Write", ...(keepsTraffic ? [] : [page.getByRole("switch", { name: "Other traffic" })]));
+  const list = page.getByRole("region", { name: "Writes and reads" });
+  return { click, send, stepUntil, story, list, countClicks: () => clicks };
 }
 
 test("an asynchronous leader loses an acknowledged write", async ({ page }) => {
@@ -102,4 +104,45 @@ test("the last write wins", { tag: "@long" }, async ({ page }) => {
   await stepUntil(/€149 was replaced by €99/);
   await expect(list).toContainText("replaced by €99");
   await expect(replica(page, "r\\d", /.*has €99/)).toHaveCount(5);
+});
+
+async function expectWhollyVisible(...targets: readonly Locator[]): Promise<void> {
+  for (const target of targets) await expect(target).toBeInViewport({ ratio: 0.95 });
+}
+
+test("a slow clock loses an update in seven clicks, and a class sees all three outcomes", async ({ page }) => {
+  const { click, send, stepUntil, list, countClicks } = await startDemo(page, { keepsTraffic: true });
+  const slowClock = page.getByRole("switch", { name: "Slow clock on r2" });
+  await click("Leaderless");
+  await expect(page.getByLabel("Conflicts")).toHaveValue("lastWrite");
+  await page.keyboard.press("f");
+  await send("Write price", /€149 is on every replica/);
+  await expect(page.getByRole("switch", { name: /clock/ })).toHaveCount(0);
+  await click("c2");
+  await expectWhollyVisible(slowClock);
+  await click(slowClock);
+  await expect(slowClock).toBeChecked();
+  await click("Write price");
+  await expect(list).toContainText("c2 writes €99");
+  await stepUntil(/acknowledged, then lost/, list);
+  await send("Read", /c2 read €149/);
+  expect(countClicks()).toBe(7);
+  await expect(list.getByRole("listitem")).toHaveCount(3);
+  await expectWhollyVisible(...(await list.getByRole("listitem").all()), slowClock, page.getByLabel("Conflicts"));
+});
+
+test("two clients write siblings, and a third write merges them", async ({ page }) => {
+  const { click, send, stepUntil, list } = await startDemo(page, { keepsTraffic: true });
+  await click("Leaderless");
+  await page.getByLabel("Conflicts").selectOption("keep siblings");
+  await expect(list).toContainText("For siblings, write with two clients before you press Next step.");
+  await click("Write price", "c2");
+  await expect(list).toContainText("c1 writes €149");
+  await expect(page.getByRole("switch", { name: /clock/ })).toHaveCount(0);
+  await click("Write price");
+  await expect(list).toContainText("c2 writes €99");
+  await stepUntil(/c1 wrote €149.*c2 wrote €99/s, list);
+  await send("Read", /c2 read (€149 and €99|€99 and €149)/);
+  await send("Write price", /€49 is on every replica/);
+  await expect(list.getByRole("listitem").filter({ hasText: "replaced by €49" })).toHaveCount(2);
 });

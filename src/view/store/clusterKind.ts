@@ -1,7 +1,9 @@
 /** Tells whether the open run is leader-based or leaderless, and names the replication modes. */
 
-import { hasController } from "../../model/protocol/config/clusterTraits.ts";
+import { hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster, type ReplicationMode } from "../../model/protocol/config/config.ts";
+import { leaderlessConfigOf } from "../../model/protocol/config/effectiveConfig.ts";
+import type { ConflictRule } from "../../model/protocol/leaderless/leaderless.ts";
 import type { RunState } from "./runState.ts";
 import { selectEventsAtRisk } from "./timeline/timelineMarks.ts";
 
@@ -12,6 +14,13 @@ export function selectClusterKind({ config }: Partial<Pick<RunState, "config">>)
 
 export function selectHasController({ config }: Partial<Pick<RunState, "config">>): boolean {
   return config !== undefined && hasController(config.cluster);
+}
+
+/** Undefined in a cluster with a leader. */
+export function selectConflictRule({ config }: Pick<RunState, "config">): ConflictRule | undefined {
+  return config === undefined || hasLeader(config.cluster)
+    ? undefined
+    : leaderlessConfigOf(config.cluster).conflictRule;
 }
 
 /** What the sentence about an event depends on, apart from the names of items. */

@@ -15,6 +15,13 @@ export const CONFLICT_RULE_TEXT: Readonly<Record<ConflictRule, string>> = {
   mean: "the mean of both embeddings is shown",
 };
 
+export const CONFLICT_RULE_NAMES: Readonly<Record<ConflictRule, string>> = {
+  lastWrite: "last write wins",
+  siblings: "keep siblings",
+  newestModel: "newer model",
+  mean: "mean vector",
+};
+
 const READ_REPAIR_TEXT: Readonly<Record<ReadRepair, string>> = {
   off: "read repair is off",
   background: "read repair runs in the background",

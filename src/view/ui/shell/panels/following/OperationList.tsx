@@ -9,6 +9,7 @@ import {
   describeReceiptOutcome,
   describeReceiptReplication,
 } from "../../../../narration/writes/writeReceiptText.ts";
+import { selectConflictRule } from "../../../../store/clusterKind.ts";
 import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
@@ -95,6 +96,7 @@ function OperationRow({ operation, replicaCount }: OperationRowProps): ReactNode
 export function OperationList({ item }: { readonly item: FollowedItem | undefined }): ReactNode {
   const list = useRef<HTMLElement>(null);
   const [hasOpenRow, setHasOpenRow] = useState(false);
+  const keepsSiblings = useViewState(selectConflictRule) === "siblings";
   const offersRetry = item?.operations.some(({ outcome, isBackground }) => outcome === "unknown" && !isBackground);
   const newest = item?.operations.findLast(({ isBackground }) => !isBackground)?.requestId;
   useEffect(() => {
@@ -111,7 +113,10 @@ export function OperationList({ item }: { readonly item: FollowedItem | undefine
       tabIndex={0}
     >
       {item === undefined || item.operations.length === 0 ? (
-        <p className="note pad-y-1">Your writes and reads appear here.</p>
+        <p className="note pad-y-1">
+          Your writes and reads appear here.
+          {keepsSiblings ? " For siblings, write with two clients before you press Next step." : null}
+        </p>
       ) : (
         <ol>
           {item.operations.map((operation) => (

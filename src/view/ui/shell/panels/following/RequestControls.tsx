@@ -4,7 +4,11 @@ import { type ReactNode, useId, useState } from "react";
 import type { ClientId } from "../../../../../base/ids.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { sendItemRequest } from "../../../../controllers/following/itemRequests.ts";
+import { changeLeaderlessSettings } from "../../../../controllers/leaderless/leaderlessSettings.ts";
 import { displayName } from "../../../../names/shownNames.ts";
+import { CONFLICT_RULE_ORDER } from "../../../../narration/leaderless/conflictRuleText.ts";
+import { CONFLICT_RULE_NAMES } from "../../../../narration/leaderless/leaderlessSettingsText.ts";
+import { selectConflictRule } from "../../../../store/clusterKind.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { awaitsFirstWrite } from "../../../../store/following/followedItem.ts";
 import { createPriceChange, suggestPrice } from "../../../../store/following/priceChange.ts";
@@ -20,7 +24,7 @@ import { PRICE_PROBLEM, parsePrice } from "./writeForm.ts";
 
 const BY_READ_POLICY = "auto";
 
-interface RequestProps {
+export interface RequestProps {
   readonly item: FollowedItem | undefined;
   readonly client: ClientId;
 }
@@ -85,6 +89,7 @@ function ReadControls({ item, client }: RequestProps): ReactNode {
   const policy = useViewState((state) =>
     selectSupports(state, "readPolicy") ? state.config?.cluster.readPolicy : undefined,
   );
+  const rule = useViewState(selectConflictRule);
   const [source, setSource] = useState(BY_READ_POLICY);
   const to = replicas.find((replica) => displayName(replica) === source);
   const sendRead = (): void => {
@@ -93,6 +98,15 @@ function ReadControls({ item, client }: RequestProps): ReactNode {
   return (
     <div className="write-route row wrap gap-1">
       {policy === undefined ? null : <ReadPolicyField label="Policy" value={policy} />}
+      {rule === undefined ? null : (
+        <SelectField
+          isInline
+          label="Conflicts"
+          value={rule}
+          choices={CONFLICT_RULE_ORDER.map((value) => ({ value, label: CONFLICT_RULE_NAMES[value] }))}
+          onChoose={(conflictRule) => changeLeaderlessSettings(services, { conflictRule })}
+        />
+      )}
       <SelectField
         isInline
         label="Ask"

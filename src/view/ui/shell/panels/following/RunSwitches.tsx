@@ -1,24 +1,25 @@
-/** Switches for whatever else can change the followed item: the other traffic and, without a leader, the repairs. */
+/** Switches for whatever else can change the followed item: the other traffic and, without a leader, repairs and clocks. */
 import { type ReactNode, useState } from "react";
+import { ZERO } from "../../../../../base/units.ts";
 import { hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
 import { leaderlessConfigOf } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../../../../model/protocol/leaderless/leaderless.ts";
-import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { changeLeaderlessSettings } from "../../../../controllers/leaderless/leaderlessSettings.ts";
+import { setClockBack } from "../../../../controllers/leaderless/slowClock.ts";
+import { displayName } from "../../../../names/shownNames.ts";
 import { hasTraffic } from "../../../../store/traffic.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
+import type { RequestProps } from "./RequestControls.tsx";
 
 function RepairSwitches({ settings }: { readonly settings: LeaderlessConfig }): ReactNode {
   const services = useServices();
   const { readRepair, hintedHandoff, antiEntropy } = settings;
   const [lastRepair, setLastRepair] = useState(DEFAULT_LEADERLESS.readRepair);
   if (readRepair !== "off" && readRepair !== lastRepair) setLastRepair(readRepair);
-  const update = (part: Partial<LeaderlessConfig>): void =>
-    void changeConfig(services, ({ cluster }) => ({
-      kind: "setLeaderless",
-      settings: { ...leaderlessConfigOf(cluster), ...part },
-    }));
+  const update = (part: Partial<LeaderlessConfig>): void => changeLeaderlessSettings(services, part);
   return (
     <>
       <SwitchField
@@ -32,14 +33,39 @@ function RepairSwitches({ settings }: { readonly settings: LeaderlessConfig }): 
   );
 }
 
-export function RunSwitches(): ReactNode {
+/** Offered once `client` would write through another coordinator than an earlier writer, and while a clock is behind. */
+function SlowClockSwitch({ item, client }: RequestProps): ReactNode {
+  const services = useServices();
+  const slowReplica = useViewState(
+    ({ replicas }) => replicas.find(({ conditions }) => conditions.clockOffset < 0)?.replicaId,
+  );
+  const coordinator = useViewState(
+    ({ clients }) => clients.find(({ clientId }) => clientId === client)?.believedLeader,
+  );
+  const writes = item?.operations.filter(({ kind, isBackground }) => kind === "write" && !isBackground) ?? [];
+  const hasRival = writes.some(({ clientId, replicaId }) => clientId !== client && replicaId !== coordinator);
+  const replicaId = slowReplica ?? (hasRival ? coordinator : undefined);
+  if (replicaId === undefined) return null;
+  const toggle = (isOn: boolean): void =>
+    void (isOn
+      ? setClockBack(services, client, replicaId)
+      : dispatchCommand(services, { kind: "clock", replicaId, offset: ZERO, drift: 0 }));
+  return (
+    <SwitchField label={`Slow clock on ${displayName(replicaId)}`} isOn={slowReplica !== undefined} onChange={toggle} />
+  );
+}
+
+/** The switches that decide a demonstration come first, because a presentation may have room for only one row. */
+export function RunSwitches(props: RequestProps): ReactNode {
   const config = useViewState((state) => state.config);
   const { perform } = useAction("traffic");
   if (config === undefined) return null;
+  const settings = hasLeader(config.cluster) ? undefined : leaderlessConfigOf(config.cluster);
   return (
     <div className="write-switches stack two-columns border-above">
+      {settings?.conflictRule === "lastWrite" ? <SlowClockSwitch {...props} /> : null}
       <SwitchField label="Other traffic" isOn={hasTraffic(config.workload)} onChange={perform} />
-      {hasLeader(config.cluster) ? null : <RepairSwitches settings={leaderlessConfigOf(config.cluster)} />}
+      {settings && <RepairSwitches settings={settings} />}
     </div>
   );
 }

@@ -87,7 +87,7 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
               {link(create, true, () => setForm({ title: create }))}
             </div>
             <OperationList item={item} />
-            <RunSwitches />
+            <RunSwitches item={item} client={client} />
           </>
         ) : (
           <>

@@ -12,8 +12,9 @@ import type {
   LeaderlessConfig,
   ReadRepair,
 } from "../../../../../model/protocol/leaderless/leaderless.ts";
-import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
-import { CONFLICT_RULE_TEXT } from "../../../../narration/leaderless/leaderlessSettingsText.ts";
+import { changeLeaderlessSettings } from "../../../../controllers/leaderless/leaderlessSettings.ts";
+import { CONFLICT_RULE_ORDER } from "../../../../narration/leaderless/conflictRuleText.ts";
+import { CONFLICT_RULE_NAMES, CONFLICT_RULE_TEXT } from "../../../../narration/leaderless/leaderlessSettingsText.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
@@ -23,15 +24,6 @@ import { DatabasesButton } from "./DatabasesButton.tsx";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import type { NumberSetting } from "./numberSettings.ts";
 import { SettingsSection } from "./SettingsSection.tsx";
-
-const rules: readonly ConflictRule[] = ["lastWrite", "siblings", "newestModel", "mean"];
-
-const RULE_SUMMARIES: Readonly<Record<ConflictRule, string>> = {
-  lastWrite: "last write wins",
-  siblings: "keeps both",
-  newestModel: "newer model",
-  mean: "mean vector",
-};
 
 const RULE_COSTS: Readonly<Record<ConflictRule, string>> = {
   lastWrite: "Simple and fast, but the other write is discarded even though it was acknowledged.",
@@ -123,18 +115,14 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
   const openView = useViewState((state) => state.openView);
   const { cluster } = config;
   const settings = leaderlessConfigOf(cluster);
-  const update = (part: Partial<LeaderlessConfig>) =>
-    void changeConfig(services, ({ cluster: newest }) => ({
-      kind: "setLeaderless",
-      settings: { ...leaderlessConfigOf(newest), ...part },
-    }));
+  const update = (part: Partial<LeaderlessConfig>) => changeLeaderlessSettings(services, part);
   const isRegional = settings.quorumOf === "region";
   return (
-    <SettingsSection title="Leaderless replication" summary={RULE_SUMMARIES[settings.conflictRule]}>
+    <SettingsSection title="Leaderless replication" summary={CONFLICT_RULE_NAMES[settings.conflictRule]}>
       <SelectField
         label="Conflict rule"
         value={settings.conflictRule}
-        choices={rules.map((value) => ({ value, label: CONFLICT_RULE_TEXT[value] }))}
+        choices={CONFLICT_RULE_ORDER.map((value) => ({ value, label: CONFLICT_RULE_TEXT[value] }))}
         onChoose={(conflictRule) => update({ conflictRule })}
       />
       <p className="note">{RULE_COSTS[settings.conflictRule]}</p>
