@@ -1,5 +1,10 @@
 /** Seven runs of three replicas and two stand-ins, in which r1 is cut off from r2 and r3 while a client writes. */
 
+import table from "../../src/data/wordVectors/table.json" with { type: "json" };
+import { setWordTable } from "../../src/data/wordVectors/wordTable.ts";
+
+setWordTable(table);
+
 const write = (at: string, client: string, priceCents: number) => ({
   ...{ at, do: "write", client, id: "p-001" },
   ...{ name: "Trail shoe", text: "light trail running shoe", priceCents },

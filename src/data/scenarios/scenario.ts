@@ -101,7 +101,7 @@ export function checkScenario(file: unknown, era?: DefaultsEra): ScenarioResult<
 export function checkScenarioSemantics(file: ScenarioFile, era?: DefaultsEra): ScenarioResult<ScenarioFile> {
   const { file: expandedFile, problem: wrongSetting } = expandSettings(file);
   if (wrongSetting !== undefined) return failed(formatScenarioProblem(wrongSetting));
-  const problem = crossValidateScenario(expandPreset(expandedFile));
+  const problem = crossValidateScenario(expandPreset(expandedFile), expandedFile.cluster?.preset);
   if (problem !== undefined) {
     const isDerived = valueAt(file, problem.path) === undefined && valueAt(expandedFile, problem.path) !== undefined;
     return failed(

@@ -1,9 +1,12 @@
 /** A coordinator's side of a sloppy quorum: it asks stand-ins in place of the replicas that stay silent. */
+
 import type { ReplicaId } from "../../base/ids.ts";
 import { addTime } from "../../base/units.ts";
-import { HINT_AFTER } from "../protocol/leaderless/leaderless.ts";
+import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
+import { HINT_AFTER, type LeaderlessMessage, type StoredVersion } from "../protocol/leaderless/leaderless.ts";
 import { countUsableStandIns, isStandIn, listStandIns } from "../protocol/leaderless/standIns.ts";
-import { otherReplicas } from "./quorums.ts";
+import { localClock } from "../replica/state.ts";
+import { listWriteReplicas } from "./quorums.ts";
 import type { LeaderlessState, SloppyOperation } from "./state.ts";
 import { type StepContext, send } from "./stepContext.ts";
 import { versionsIncluding } from "./versionStore.ts";
@@ -26,10 +29,10 @@ function listResponders(open: SloppyOperation): readonly ReplicaId[] {
   return open.kind === "read" ? open.answers.map(({ from }) => from) : open.responders;
 }
 
-/** The other replicas for which neither they nor a stand-in have answered. */
+/** The replicas for which neither they nor a stand-in have answered. That includes a coordinator that refuses writes. */
 export function listSilentReplicas(state: LeaderlessState, open: SloppyOperation): readonly ReplicaId[] {
   const answered = listHomeReplicas(state, open, listResponders(open));
-  return otherReplicas(state).filter((id) => !answered.includes(id));
+  return listWriteReplicas(state.config).filter((id) => !answered.includes(id));
 }
 
 /** Looks at the operation again at `overdueAt`. */
@@ -56,6 +59,17 @@ export function askStandIns(context: StepContext, open: SloppyOperation, first =
       send(context, standIn, { kind: "askVersions", operation, known });
     }
   }
+}
+
+/**
+ * A stand-in's message without the writes that are older than the grace period. The receiver may have forgotten their
+ * deletes, whatever the stand-in's own clock and settings say, so they could bring a deleted item back.
+ */
+export function withoutOutdatedHints({ state, at }: StepContext, message: LeaderlessMessage): LeaderlessMessage {
+  const cutoff = localClock(state, at) - leaderlessConfigOf(state.config).tombstoneGrace;
+  const isRecent = ({ version: { stamp } }: StoredVersion): boolean => stamp !== undefined && stamp.at > cutoff;
+  if (message.kind === "store") return { ...message, versions: message.versions.filter(isRecent) };
+  return message.kind === "heldVersions" ? { ...message, newer: message.newer.filter(isRecent) } : message;
 }
 
 /** Asks the next unused stand-in for each silent replica. Returns false if there was nobody to ask. */
