@@ -115,6 +115,15 @@ export const LOSS_STORIES = {
     ],
     settings: { "cluster.writeQuorum": { writeQuorum: 2 } },
   },
+  "a sloppy quorum, and two wiped disks": {
+    cluster: { mode: "leaderless", standIns: 1, leaderless: { sloppyQuorum: true } },
+    causes: () => [
+      { at: "10s", do: "partition", groups: [["r1", "r4", "c1"]], for: "5s" },
+      { at: "13s", do: "wipe", replica: "r4" },
+      { at: "13.1s", do: "wipe", replica: "r1" },
+    ],
+    settings: { "cluster.leaderless.sloppyQuorum": { leaderless: { sloppyQuorum: false } } },
+  },
 } satisfies Record<string, LossStory>;
 
 /** The file's actions are the earlier faults, the story's other actions, the `harmless` ones and the causes. */

@@ -27,7 +27,7 @@ const RECOVERY = anyOf(
   STEP_DOWN,
   LOSS,
   NEW_LEADER,
-  /missed .* while it|is back|has healed|conflicting versions/,
+  /missed .* while it|is back|has healed|conflicting versions|handover is complete|stand-ins? .* empty/,
 );
 /** A repair that is not enough must be followed by a story that says so. */
 const REPAIR = anyOf(RECOVERY, WRITES_FAIL);
@@ -91,6 +91,8 @@ const ANSWERS: readonly (readonly [answer: Answer, ...questions: readonly string
     "What if the disk were healthy?",
     "What if the link worked again?",
   ],
+  [/stand-ins? .*empty|still holds? writes/, "What if it ran again?"],
+  [/sloppy quorum|even with the stand-ins/, "What if the stand-ins counted?"],
   [
     anyOf(SERVICE, NEW_LEADER),
     "When do writes resume?",

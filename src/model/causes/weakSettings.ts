@@ -1,4 +1,5 @@
 /** Finds the settings that are weaker than a guarantee requires, and makes them safe in a run's commands. */
+
 import { deepEqual } from "../../base/equality.ts";
 import { type Micros, micros, seconds } from "../../base/units.ts";
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../checkers/guarantees.ts";
@@ -19,6 +20,7 @@ import { isSetting, settingNames } from "../protocol/config/settingParts.ts";
 import type { ControllerConfig } from "../protocol/controller/controller.ts";
 import type { VerdictName } from "../protocol/guarantees/verdict.ts";
 import type { LeaderlessConfig } from "../protocol/leaderless/leaderless.ts";
+import { countUsableStandIns } from "../protocol/leaderless/standIns.ts";
 import { defaultQuorumSize } from "../protocol/replication/quorumSizes.ts";
 import { LOSS } from "./outcome.ts";
 
@@ -136,6 +138,10 @@ function* listLeaderlessSettings(
   if (!asksBeforeWriting(cluster)) {
     const setting = change("the conflict rule was “last write wins”", "siblings", { conflictRule: "siblings" });
     yield { ...setting, isSuspect: hasWrongClock };
+  }
+  if (countUsableStandIns(cluster) > 0) {
+    const setting = change("the quorum was sloppy", "a strict quorum", { sloppyQuorum: false });
+    yield { ...setting, isSuspect: guarantee === LOSS };
   }
   if (current.readRepair !== "blocking")
     yield change("reads did not wait for read repair", "blocking read repair", { readRepair: "blocking" });

@@ -1,12 +1,14 @@
 /** Steps that explain an answer to a client in a leaderless cluster. */
+
 import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
 import type { LeaderlessMessage } from "../protocol/leaderless/leaderless.ts";
+import { isStandIn, listStandIns } from "../protocol/leaderless/standIns.ts";
 import { type ChronicleIndex, contentOf, type FactOf, findFact } from "./directCauses.ts";
-import { explainMissingVersion } from "./explainLeaderlessWrites.ts";
+import { explainMissingVersion, replicatedStep } from "./explainLeaderlessWrites.ts";
 import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep } from "./explainSilence.ts";
 import { ItemHistory, includesVersion, isSameWrite } from "./leaderlessItemHistory.ts";
 import { quorumReplicasFor, readRemedies, remedyStep } from "./leaderlessRemedies.ts";
@@ -62,7 +64,7 @@ function reconstructAnswer(
   const responders = replies
     .sort((a, b) => (history.isBefore(a.arrivalEvent, b.arrivalEvent) ? -1 : 1))
     .map(({ from }) => from);
-  const quorumReplicas = quorumReplicasFor(cluster, coordinator);
+  const quorumReplicas = [...quorumReplicasFor(cluster, coordinator), ...listStandIns(cluster)];
   const countedReplicas = [coordinator, ...responders].filter(
     (address: Address): address is ReplicaId => isReplica(address) && quorumReplicas.includes(address),
   );
@@ -139,18 +141,23 @@ function readReasons(
   if (requestEvent.trigger.kind !== "ask") return [quorumStep];
   const item = new ItemHistory(history, requestEvent.trigger.id);
   const missedVersion = findMissedVersion(item, receiveEvent.actor, answer, returnedVersion);
-  if (missedVersion === undefined) return [quorumStep];
+  if (missedVersion === undefined)
+    return item.hasEarlierHandover() ? [quorumStep, CAUSE_BEFORE_CHRONICLE] : [quorumStep];
   const { version, wasRead, sourceReplica } = missedVersion;
   const lackingReplicas = who.filter((id) => !includesVersion(item.versionsOn(id, event) ?? [], version));
   const holders = item.holders(version, event);
   const writeQuorum =
     item.findAcceptedWrite(version)?.event.leaderlessEffects?.cluster.writeQuorum ?? cluster.writeQuorum;
   const remedies = readRemedies(cluster, who[0], { sourceReplica, wasRead, writeQuorum });
-  const reasons = lackingReplicas.map((id) => explainMissingVersion(item, id, version, event.at));
+  const reasons = lackingReplicas
+    .filter((id) => !isStandIn(cluster, id))
+    .map((id) => explainMissingVersion(item, id, version, event.at));
   const clocks = reasons.find((steps) => steps.some(({ claim }) => claim.kind === "outstamped"));
   if (clocks !== undefined) return [quorumStep, ...clocks];
   const claim = { kind: "missedBy", id: item.id, actor: lackingReplicas, holders, wasRead } as const;
-  return [quorumStep, { claim, event, because: reasons.flat() }, ...remedyStep(remedies)];
+  const copiedStep = replicatedStep(history, item.acknowledged(version, event.at), item.id, version);
+  const sloppySteps = copiedStep.claim.kind === "copied" && copiedStep.claim.standIns ? [copiedStep] : [];
+  return [quorumStep, { claim, event, because: [...sloppySteps, ...reasons.flat()] }, ...remedyStep(remedies)];
 }
 
 function searchReasons({ event, responders: who, cluster }: Answer): readonly ExplanationStep[] {

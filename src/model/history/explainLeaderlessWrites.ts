@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { addTime, type Micros, micros } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
-import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/events/chronicle.ts";
+import type { ChronicleEvent, WhyQuestion } from "../protocol/events/chronicle.ts";
 import type { Version } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, HINT_AFTER } from "../protocol/leaderless/leaderless.ts";
 import type { VersionChange } from "../protocol/leaderless/leaderlessChronicle.ts";
@@ -18,7 +18,7 @@ import {
   lostBetween,
   lostStep,
 } from "./explainSilence.ts";
-import { type AcceptedWrite, ItemHistory, isSameWrite } from "./leaderlessItemHistory.ts";
+import { type AcceptedWrite, ItemHistory } from "./leaderlessItemHistory.ts";
 
 /** A step about the stamp that a coordinator gave to a write, and the command that had set the coordinator's clock. */
 function stampedStep(
@@ -70,23 +70,13 @@ function diskLostStep(history: ChronicleIndex, replica: ReplicaId, at: Micros): 
   ];
 }
 
-/** The messages that carried `version` of the item `id` to a replica. */
-function messagesCarrying(history: ChronicleIndex, id: string, version: Version): readonly ChronicleMessage[] {
-  return history.chronicle.messages.filter(({ carriedVersions = [] }) =>
-    carriedVersions.some(([item, carriedVersion]) => item === id && isSameWrite(carriedVersion, version)),
-  );
-}
-
 /** A step for the lost messages that carried a write, with their causes; empty if none were lost. */
-function copiesLostStep(
-  { history, id }: ItemHistory,
-  { event, write }: AcceptedWrite,
-  at: Micros,
-): readonly ExplanationStep[] {
+function copiesLostStep(item: ItemHistory, { event, write }: AcceptedWrite, at: Micros): readonly ExplanationStep[] {
+  const { history } = item;
   const from = write.version.stamp?.coordinator;
-  const lostMessages = messagesCarrying(history, id, write.version).filter(
-    (message) => message.lost !== undefined && message.from === from && message.sentAt <= at,
-  );
+  const lostMessages = item
+    .messagesCarrying(write.version)
+    .filter((message) => message.lost !== undefined && message.from === from && message.sentAt <= at);
   const message = lostMessages.at(-1);
   if (from === undefined || message === undefined) return [];
   const to = history.replicas.filter((replica) => lostMessages.some((lostMessage) => lostMessage.to === replica));
@@ -109,9 +99,11 @@ export function replicatedStep(
 ): ExplanationStep {
   const answer = history.event(history.received(acknowledgedIn)?.sentIn);
   if (answer?.leaderlessEffects === undefined) return CAUSE_BEFORE_CHRONICLE;
-  const holders = new ItemHistory(history, id).holders(version, answer);
+  const item = new ItemHistory(history, id);
+  const [holders, needed] = [item.holders(version, answer), answer.leaderlessEffects.cluster.writeQuorum];
+  const standIns = item.findStandInCopies(version, answer.at).map(({ standIn }) => standIn);
   return {
-    claim: { kind: "copied", actor: holders, needed: answer.leaderlessEffects.cluster.writeQuorum },
+    claim: { kind: "copied", actor: holders, needed, ...(standIns.length > 0 && { standIns }) },
     event: answer,
     because: [],
   };
@@ -133,7 +125,11 @@ export function explainLeaderlessLoss(
   if (rivalVersion !== undefined) return explainStampInversion(item, version, rivalVersion, event.at);
   if (item.isForgotten(version, event.at)) return explainResurrection(history, event, id);
   const acknowledgedIn = item.acknowledged(version, event.at);
-  const formerHolders = item.onceHeldBy(version, event.at);
+  // A hint may also have expired, so only a wipe is certain to have removed it.
+  const wipedStandIns = item
+    .findStandInCopies(version, event.at)
+    .filter((copy) => (history.lastFault(["wipe"], copy.standIn, event.at)?.at ?? 0) >= copy.event.at);
+  const formerHolders = [...item.onceHeldBy(version, event.at), ...wipedStandIns.map(({ standIn }) => standIn)];
   const diskLossSteps = formerHolders.flatMap((replica) => diskLostStep(history, replica, event.at));
   return [
     replicatedStep(history, acknowledgedIn, id, version),
@@ -199,16 +195,16 @@ export function explainMissingVersion(
   version: Version,
   at: Micros,
 ): readonly ExplanationStep[] {
-  const { history, id } = item;
+  const { history } = item;
   const stopEvent =
     findCrashCommand(history, replica, at) ??
     findPauseCommand(history, replica, at) ??
     findRefuseWritesCommand(history, replica, at);
   if (stopEvent !== undefined)
     return [factStep(history, stopEvent, "commandDone"), ...explainPendingHint(item, replica, version, at)];
-  const sentMessages = messagesCarrying(history, id, version).filter(
-    (message) => message.to === replica && message.sentAt <= at,
-  );
+  const sentMessages = item
+    .messagesCarrying(version)
+    .filter((message) => message.to === replica && message.sentAt <= at);
   // A coordinator sends no message to itself.
   const hasHeard =
     version.stamp?.coordinator === replica ||
@@ -225,7 +221,7 @@ export function explainMissingVersion(
   return [wipeEvent === undefined ? CAUSE_BEFORE_CHRONICLE : factStep(history, wipeEvent, "commandDone")];
 }
 
-/** A step that says that the coordinator still keeps the write as a hint for `replica`; empty if it does not. */
+/** A step that says that the coordinator or a stand-in still keeps the write as a hint for `replica`; else empty. */
 function explainPendingHint(
   item: ItemHistory,
   replica: ReplicaId,
@@ -242,16 +238,20 @@ function explainPendingHint(
     addTime(write.event.at, HINT_AFTER) > at
   )
     return [];
-  const hintEvent = history.last(coordinator, at, (event) =>
-    event.facts.some(
-      ({ fact }) =>
-        (fact.kind === "letterKept" && fact.for === replica) ||
-        (fact.kind === "lettersHandedOver" && fact.to === replica),
-    ),
-  );
-  const hintFact = findFact(hintEvent, "letterKept");
-  if (hintFact?.for !== replica || findCrashCommand(history, coordinator, at) !== undefined) return [];
-  return [{ claim: { kind: "keptFor", actor: coordinator, to: replica }, event: hintEvent, because: [] }];
+  const keepers = [coordinator, ...item.findStandInCopies(version, at).map(({ standIn }) => standIn)];
+  return keepers.flatMap((keeper): readonly ExplanationStep[] => {
+    const hintEvent = history.last(keeper, at, (event) =>
+      event.facts.some(
+        ({ fact }) =>
+          (fact.kind === "letterKept" && fact.for === replica) ||
+          (fact.kind === "lettersHandedOver" && fact.to === replica),
+      ),
+    );
+    if (hintEvent === undefined || findFact(hintEvent, "letterKept")?.for !== replica) return [];
+    const isWiped = (history.lastFault(["wipe"], keeper, at)?.at ?? 0) > hintEvent.at;
+    if (isWiped || findCrashCommand(history, keeper, at) !== undefined) return [];
+    return [{ claim: { kind: "keptFor", actor: keeper, to: replica }, event: hintEvent, because: [] }];
+  });
 }
 
 /** A step that explains why a replica in a leaderless cluster lacked a write when it answered. */

@@ -1,9 +1,11 @@
 /** An item's history in a leaderless cluster: which replicas held each version, and which writes replaced others. */
+
 import { isReplica, type ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ChronicleEvent } from "../protocol/events/chronicle.ts";
+import type { ChronicleEvent, ChronicleMessage } from "../protocol/events/chronicle.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import type { StampedWrite, VersionChange } from "../protocol/leaderless/leaderlessChronicle.ts";
+import { listStandIns } from "../protocol/leaderless/standIns.ts";
 import { type ChronicleIndex, findFact } from "./directCauses.ts";
 
 /** A write, and the event in which its coordinator accepted it. */
@@ -16,6 +18,12 @@ export interface AcceptedWrite {
 interface Change extends VersionChange {
   readonly event: ChronicleEvent;
   readonly replicaId: ReplicaId;
+}
+
+/** A stand-in, and the event in which it received a write. */
+interface StandInCopy {
+  readonly standIn: ReplicaId;
+  readonly event: ChronicleEvent;
 }
 
 /** True if `a` and `b` are versions from the same write. */
@@ -88,6 +96,35 @@ export class ItemHistory {
       (event.at <= at && includesVersion(after, version)) || includesVersion(before, version);
     return this.history.replicas.filter((id) =>
       this.#changes.some((change) => change.replicaId === id && hasVersion(change)),
+    );
+  }
+
+  /** The stand-ins that had received `version` by `at`. */
+  findStandInCopies(version: Version, at: Micros): readonly StandInCopy[] {
+    const cluster = this.findAcceptedWrite(version)?.event.leaderlessEffects?.cluster;
+    const standIns = cluster === undefined ? [] : listStandIns(cluster);
+    return standIns.flatMap((standIn) => {
+      const message = this.messagesCarrying(version).find(({ to, lost }) => to === standIn && lost === undefined);
+      const event = this.history.event(message?.arrivedIn);
+      return event !== undefined && event.at <= at ? [{ standIn, event }] : [];
+    });
+  }
+
+  /** True if a hint for a write from before the chronicle was lost, so that a read may have missed that write. */
+  hasEarlierHandover(): boolean {
+    return this.history.chronicle.messages.some(
+      ({ content, lost, carriedVersions = [] }) =>
+        content.kind === "store" &&
+        content.reason === "letter" &&
+        lost !== undefined &&
+        carriedVersions.some(([id, version]) => id === this.id && this.findAcceptedWrite(version) === undefined),
+    );
+  }
+
+  /** The messages that carried `version` to a replica. */
+  messagesCarrying(version: Version): readonly ChronicleMessage[] {
+    return this.history.chronicle.messages.filter(({ carriedVersions = [] }) =>
+      carriedVersions.some(([id, carriedVersion]) => id === this.id && isSameWrite(carriedVersion, version)),
     );
   }
 

@@ -8,6 +8,7 @@ import { toWhyQuestion } from "../../model/protocol/events/outcomeCauses.ts";
 import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import { displayName } from "../names/shownNames.ts";
 import { isClientInRegion } from "../store/clusterSelectors.ts";
+import { formatNames } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 import { getClientsToIsolate } from "./storyPhrases.ts";
 import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
@@ -76,12 +77,20 @@ export function createHealButton(): StoryButton {
 }
 
 /** Isolates a replica together with its clients. */
-export function createIsolateButton(replicaId: ReplicaId, clients: readonly ClientSummary[]): StoryButton {
+export function createIsolateButton(
+  replicaId: ReplicaId,
+  clients: readonly ClientSummary[],
+  standIns: readonly ReplicaId[] = [],
+): StoryButton {
   const group: readonly Address[] = [
     replicaId,
+    ...standIns,
     ...getClientsToIsolate(replicaId, clients).map(({ clientId }) => clientId),
   ];
-  return createRealTimeButton(`Isolate ${displayName(replicaId)}`, { kind: "partition", groups: [group] });
+  return createRealTimeButton(`Isolate ${formatNames([replicaId, ...standIns])}`, {
+    kind: "partition",
+    groups: [group],
+  });
 }
 
 /** Isolates a region's replicas together with their clients. */

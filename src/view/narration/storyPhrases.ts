@@ -106,6 +106,11 @@ export function getClientsToIsolate(replicaId: ReplicaId, clients: readonly Clie
   return homeClients.length > 0 ? homeClients : clients.slice(0, 1);
 }
 
+/** "the stand-in r4" or "the stand-ins r4 and r5". */
+export function nameStandIns(ids: readonly Address[]): string {
+  return `the stand-in${ids.length === 1 ? "" : "s"} ${formatNames(ids)}`;
+}
+
 /** A sentence such as "Quorum: 3 of 4." */
 export function describeRequiredReplicas(config: ClusterConfig, voters: number): string {
   const voterCount = metadataOf(config)?.voters ?? voters;

@@ -76,7 +76,7 @@ export function reachableFrom(facts: ConnectivityState, from: ReplicaId): readon
     .map(({ replicaId }) => replicaId);
 }
 
-/** True if W and R overlap as they are set, but need not once they leave out unreachable replicas. */
+/** True if W and R overlap as they are set, but need not once they leave out or replace unreachable replicas. */
 export function mayQuorumsShrinkApart(config: ClusterConfig): boolean {
   const { writeQuorum, readQuorum, replicaCount } = config;
   const smallest = findSmallestQuorum(config, writeQuorum) + findSmallestQuorum(config, readQuorum);
@@ -88,7 +88,8 @@ function warnIfQuorumsDisjoint(config: ClusterConfig): string | undefined {
   if (hasController(config) && replicaCount > 1) return "The in-sync set can change: quorum reads may be stale";
   if (replicasToAcknowledge(config) + readQuorum <= replicaCount)
     return `W + R does not exceed ${replicaCount}: reads may be stale`;
-  return mayQuorumsShrinkApart(config) ? "Quorums can shrink in a failure: reads may be stale" : undefined;
+  if (!mayQuorumsShrinkApart(config)) return undefined;
+  return `${config.standIns ? "Sloppy quorums need not overlap" : "Quorums can shrink in a failure"}: reads may be stale`;
 }
 
 /** The warning for reads, which depends on how many replicas answer under the current read policy. */

@@ -97,6 +97,8 @@ function applyRemedy(one: Case, remedy: Remedy): Case {
   switch (remedy.kind) {
     case "overlap":
       return change(overlappingQuorums(remedy.replicas));
+    case "strictQuorum":
+      return change({ leaderless: { ...leaderless, sloppyQuorum: false } });
     case "blockingRepair": {
       const wide = remedy.replicas === undefined ? {} : overlappingQuorums(remedy.replicas);
       return change({ ...wide, leaderless: { ...leaderless, readRepair: "blocking" } });

@@ -1,8 +1,10 @@
 // A story that asks a question is followed by one that answers it, if the user takes the suggested action or waits.
+
 import { readdirSync, readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { millis } from "../../../src/base/units.ts";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { DEFAULT_METADATA } from "../../../src/model/protocol/leaderless/metadata.ts";
 import { DEFAULT_SHARDS } from "../../../src/model/protocol/shards/shards.ts";
 import { controllerStories } from "../../../src/view/narration/lazyStories.ts";
@@ -26,6 +28,15 @@ const CLUSTERS: Readonly<Record<string, PlayedCluster>> = {
       replicaCount: 3,
       ...controlled,
       controller: { ...DEFAULT_CONTROLLER, members: "shared", lease: millis(300) },
+    },
+  },
+  "stand-ins": { cluster: { replicaCount: 3, mode: "leaderless", standIns: 2 } },
+  "a sloppy quorum": {
+    cluster: {
+      replicaCount: 3,
+      mode: "leaderless",
+      standIns: 2,
+      leaderless: { ...DEFAULT_LEADERLESS, sloppyQuorum: true },
     },
   },
   "no leader, but metadata": { cluster: { replicaCount: 3, mode: "leaderless", metadata: DEFAULT_METADATA } },

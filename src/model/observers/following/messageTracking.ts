@@ -1,9 +1,11 @@
 /** Follows the item's messages from sender to receiver, and tells news from retransmissions. */
+
 import { isReplica, slotOf } from "../../../base/ids.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { InFlightMessage, LostMessage } from "../../cluster/world.ts";
 import { linkKey } from "../../network/network.ts";
 import type { ItemMessage } from "../../protocol/following/followedItem.ts";
+import { isStandIn } from "../../protocol/leaderless/standIns.ts";
 import { type ItemTrace, setBounded, type TracedMessage } from "./itemTrace.ts";
 import { explainMessage, findReplicaTrace } from "./messageRoles.ts";
 import { toVersions } from "./versionRecords.ts";
@@ -46,10 +48,22 @@ export function trackSending(
   const { id, from, to } = flight;
   const obstacle = findObstacle(cluster, flight);
   const request = "requestId" in flight.message && { requestId: flight.message.requestId };
+  const home = flight.message.kind === "store" && flight.message.hintFor && { hintFor: flight.message.hintFor };
   const isSuperseded =
     flight.message.kind === "stored" &&
+    !(isReplica(from) && isStandIn(cluster.config.cluster, from)) &&
     !records.some((record) => findReplicaTrace(trace, from)?.disk.siblings.includes(record));
-  const message = { messageId: id, from, to, role, versions: toVersions(records), obstacle, isSuperseded, ...request };
+  const message = {
+    messageId: id,
+    from,
+    to,
+    role,
+    versions: toVersions(records),
+    obstacle,
+    isSuperseded,
+    ...request,
+    ...home,
+  };
   const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, records[0]?.version.number, topic].join();
   const previousProgress = trace.progress.get(key);
   const isFirstOfKind = previousProgress === undefined || (previousProgress === "blocked" && obstacle === undefined);

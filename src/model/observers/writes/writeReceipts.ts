@@ -14,6 +14,7 @@ import {
 import type { ClientEvent } from "../../protocol/events/events.ts";
 import { compareVersions, type Version } from "../../protocol/item.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import { isStandIn } from "../../protocol/leaderless/standIns.ts";
 import type { Disk, DiskChange, Entry, LeaderlessDisk, RequestId } from "../../protocol/replication/log.ts";
 import type { Receipt } from "../../protocol/requests/receipt.ts";
 import type { RequestEvent } from "../../protocol/requests/requests.ts";
@@ -151,16 +152,18 @@ export function listUserWriteOutcomes(
 
 /** The receipt of a write as a frame shows it, with the replicas that have the write now. */
 export function receiptFrame(
-  state: Pick<World, "replicas" | "backups">,
+  state: Pick<World, "config" | "replicas" | "backups">,
   lineage: LogAncestry,
   receipt: ReceiptRecord,
   lossOf: LossLookup,
 ): Receipt {
   const { write, isLost, redirects, version, latency, rolledBack } = receipt;
   const { requestId, clientId, operation, startedAt, outcome } = write;
-  const isStoredOn = ({ disk }: ReplicaRecord) => {
+  const isStoredOn = ({ id, disk }: ReplicaRecord) => {
     if (version === undefined) return false;
     const { leaderlessDisk } = disk;
+    if (isStandIn(state.config.cluster, id))
+      return leaderlessDisk?.hints.some(({ stored }) => compareVersions(stored.version, version) === 0) === true;
     return isLost && leaderlessDisk !== undefined
       ? hasExactVersion(leaderlessDisk, operation.id, version)
       : hasWrite(lineage, disk, operation.id, version);

@@ -44,6 +44,8 @@ export interface LeaderlessEffects {
 export type Remedy =
   /** W + R above the number of replicas that count: every read then reaches a replica that has the write. */
   | { readonly kind: "overlap"; readonly replicas: number }
+  /** Quorums of replicas only, which overlap as W and R are set. */
+  | { readonly kind: "strictQuorum" }
   /** The setting `readRepair: "blocking"`. If `replicas` is given, it helps only if W + R is also above that number. */
   | { readonly kind: "blockingRepair"; readonly replicas: number | undefined };
 
@@ -65,8 +67,13 @@ export type LeaderlessClaim =
       readonly stamp: Micros;
       readonly clockAhead: Micros;
     }
-  /** The replicas `actor` had the write on disk when it was acknowledged; W was `needed`. */
-  | { readonly kind: "copied"; readonly actor: readonly ReplicaId[]; readonly needed: number }
+  /** The replicas `actor` had the write on disk when it was acknowledged, and `standIns` a hint; W was `needed`. */
+  | {
+      readonly kind: "copied";
+      readonly actor: readonly ReplicaId[];
+      readonly needed: number;
+      readonly standIns?: readonly ReplicaId[];
+    }
   /** The disk of the replica `actor` had the write and has lost it. */
   | { readonly kind: "diskLost"; readonly actor: ReplicaId; readonly cause: "wiped" | "crashed" | "damaged" }
   /** The answers of the replicas `actor` came first and so determined the result. */

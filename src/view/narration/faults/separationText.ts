@@ -1,6 +1,11 @@
 /** Chooses the words for replicas that have lost links. Only those that have no link left to the others are isolated. */
 import type { ReplicaSummary } from "../../store/runState.ts";
-import { type ClusterHealth, findReachableReplicas, hasElectionQuorum } from "../clusterHealth.ts";
+import {
+  type ClusterHealth,
+  findReachableReplicas,
+  findReachableStandIns,
+  hasElectionQuorum,
+} from "../clusterHealth.ts";
 
 /** True if no message passes between `group` and the other live voters, in either direction. */
 function isIsolated({ liveReplicas, inputs }: ClusterHealth, group: readonly ReplicaSummary[]): boolean {
@@ -14,7 +19,9 @@ function isIsolated({ liveReplicas, inputs }: ClusterHealth, group: readonly Rep
 
 /** Completes "r4 and r5 are …". Each replica of `group` must have lost a link. */
 export function describeSeparation(health: ClusterHealth, group: readonly ReplicaSummary[]): string {
-  return isIsolated(health, group) ? "isolated" : "partly disconnected";
+  if (!isIsolated(health, group)) return "partly disconnected";
+  const hasStandIn = group.some((replica) => findReachableStandIns(health, replica).length > 0);
+  return hasStandIn ? "cut off from the other replicas" : "isolated";
 }
 
 /** Completes "r1 …" for a leader that has lost a link. */

@@ -1,5 +1,6 @@
 /** What the captions of a followed item know, and the phrases that they share. */
 
+import { plural } from "../../../base/formatText.ts";
 import type { Address } from "../../../base/ids.ts";
 import type {
   FollowedItem,
@@ -8,13 +9,14 @@ import type {
   ItemVersion,
   ItemWrite,
 } from "../../../model/protocol/following/followedItem.ts";
+import { countUsableStandIns } from "../../../model/protocol/leaderless/standIns.ts";
 import { tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
 import { OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, countRequiredAcks, findCurrentLeaderlessRules } from "../clusterHealth.ts";
-import { MAX_REASON_CHARS } from "../storyPhrases.ts";
+import { MAX_REASON_CHARS, nameStandIns } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 import { formatAnswer, nameVersion } from "./versionText.ts";
 
@@ -79,10 +81,14 @@ export function describeQuorum(context: CaptionContext, id: Address): string | u
     replica.role === "leader"
       ? countRequiredAcks(health, replica)
       : tallyQuorum(findCurrentLeaderlessRules(health).writeQuorum(replica.replicaId, []), []).needed;
+  if (health.config.standIns !== undefined)
+    return `${displayName(id)} needs ${plural(requiredCount, "copy", "copies")}, and stand-ins ${countUsableStandIns(health.config) > 0 ? "count (sloppy" : "do not count (strict"} quorum).`;
   return `${displayName(id)} needs ${requiredCount} of ${health.voterCount} copies to acknowledge a write.`;
 }
 
-export function describeHolders({ copies }: FollowedItem, { holders }: ItemWrite): string {
+export function describeHolders({ copies }: FollowedItem, { holders, hintedOn }: ItemWrite): string {
+  if (hintedOn !== undefined && holders.length < copies.length)
+    return `The write is only on ${holders.length === 0 ? "" : `${nameReplicas(holders)} and `}${nameStandIns(hintedOn)}.`;
   if (holders.length === 0) return "No replica has it.";
   return holders.length === copies.length ? "Every replica has it." : `The write is only on ${nameReplicas(holders)}.`;
 }

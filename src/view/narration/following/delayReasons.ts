@@ -13,6 +13,7 @@ import type { Story } from "../storyTypes.ts";
 import {
   type CaptionContext,
   createCaption,
+  describeHolders,
   findReplica,
   findWrite,
   includesVersion,
@@ -86,10 +87,19 @@ export function explainSilence(
   return faults.length > 0 ? faults : [describePolicyWait(read, id)];
 }
 
+/** Why a read quorum has missed a write that stand-ins still hold. Empty if they hold none of it. */
+function explainSloppyMiss({ item, health: { config } }: CaptionContext, { missed }: ItemRead): readonly string[] {
+  const write = findWrite(item, missed?.version);
+  if (write?.hintedOn === undefined || config.writeQuorum + config.readQuorum <= config.replicaCount) return [];
+  return [describeHolders(item, write), "Sloppy quorums need not overlap, although W + R > N."];
+}
+
 /** For a read that has ended. Adds why the first replica did not answer, or that the answering replica lags. */
 export function narrateReadWithReason(context: CaptionContext, read: ItemRead): Story {
   const { headline, reason } = narrateRead(read);
   const { asked: [firstId] = [], replicaId, missed, outcome } = read;
+  const sloppyReasons = explainSloppyMiss(context, read);
+  if (sloppyReasons.length > 0) return createCaption(headline, ...sloppyReasons);
   if (missed !== undefined) return createCaption(headline, reason, describeLag(context, replicaId));
   if (firstId === undefined || (outcome === "answered" && firstId === replicaId)) return { headline, reason };
   const silence = [`${displayName(firstId)} was asked first.`, ...explainSilence(context, read, firstId)];

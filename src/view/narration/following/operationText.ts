@@ -1,5 +1,6 @@
 /** Describes a write or read of the followed item, and how it ended. */
 
+import { plural } from "../../../base/formatText.ts";
 import type { FollowedOperation, ItemRead, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
 import { isAcknowledged, OUTCOME_WORDS } from "../../../model/protocol/requests/outcomes.ts";
 import { displayName } from "../../names/shownNames.ts";
@@ -34,15 +35,16 @@ function describeReadEnding(read: ItemRead): OperationEnding {
 }
 
 /** What has become of a write in the cluster, which its client may not know. */
-function describeFate({ fate, holders, replacedBy }: ItemWrite, replicaCount: number): string {
-  const count = `on ${holders.length} of ${replicaCount}`;
+function describeFate({ fate, holders, hintedOn = [], replacedBy }: ItemWrite, replicaCount: number): string {
+  const hints = hintedOn.length === 0 ? "" : ` + ${plural(hintedOn.length, "hint")}`;
+  const count = `on ${holders.length} of ${replicaCount}${hints}`;
   switch (fate) {
     case "waiting":
     case "unknown":
       return count;
     case "spreading":
       return holders.length > 0 && holders.length <= MAX_NAMED_HOLDERS
-        ? `on ${holders.map(displayName).join(", ")}`
+        ? `on ${holders.map(displayName).join(", ")}${hints}`
         : count;
     case "everywhere":
       return "on all replicas";

@@ -20,6 +20,7 @@ import {
 } from "./captionPhrases.ts";
 import { describeObstacles, describeRefusal } from "./clientCaptions.ts";
 import { describeAwaitedCopies, describeFault, describeLag, describePolicyWait } from "./delayReasons.ts";
+import { isStandInAddress, narrateStandInStep } from "./standInCaptions.ts";
 import { narrateWrite } from "./statusCaptions.ts";
 import { formatAnswer, nameVersion } from "./versionText.ts";
 
@@ -38,7 +39,7 @@ type Narrator = (scene: Scene) => Story | undefined;
 
 const REPAIRS: Partial<Record<MessageRole, { readonly name: string; readonly reason: string }>> = {
   repair: { name: "Read repair", reason: "A read found replicas with different versions." },
-  hint: { name: "A hint", reason: "The coordinator kept this write because the replica had not confirmed it." },
+  hint: { name: "A hint", reason: "The write was kept for this replica, which had not confirmed it in time." },
   antiEntropy: { name: "Anti-entropy", reason: "Two replicas compared their data, and found a difference." },
   snapshot: { name: "A snapshot", reason: "The leader could not continue that replica's log." },
 };
@@ -93,6 +94,7 @@ const narrateAcknowledgement: Narrator = (scene) => {
       ? `With ${displayName(received.from)}'s reply, the write has enough copies.`
       : describeQuorum(scene.context, scene.replicaId)?.replace(" needs", " now needs"),
     received?.role !== "stored" && "The write has enough copies.",
+    isStandInAddress(scene.context, received?.from) && "The stand-in counts in place of a replica.",
     ...describeObstacles([reply]),
     listSent("commit").length > 0 && "The followers have yet to learn of the commit.",
   );
@@ -352,6 +354,7 @@ const NARRATORS: readonly Narrator[] = [
   narrateRollback,
   narrateElection,
   narrateAcknowledgement,
+  (scene) => narrateStandInStep(scene.context, scene),
   narrateFirstStore,
   narrateLeaderlessWrite,
   narrateLogChange,

@@ -1,5 +1,7 @@
 /** The short labels of an item's versions and messages. */
+
 import type { ItemMessage, ItemVersion, MessageRole } from "../../../model/protocol/following/followedItem.ts";
+import { displayName } from "../../names/shownNames.ts";
 import { formatShortPrice } from "../../store/format.ts";
 
 /** "€149", "€149 v3" if the price alone is ambiguous, "v3" for an item without a price, or "deleted". */
@@ -43,10 +45,11 @@ const MESSAGE_LABELS: Readonly<Record<Exclude<MessageRole, "answer">, (value: st
   refused: () => "refused",
 };
 
-export function formatMessageLabel({ role, versions, isSuperseded }: ItemMessage): string {
+export function formatMessageLabel({ role, versions, isSuperseded, hintFor }: ItemMessage): string {
   if (isSuperseded) return "✓ received";
   if (role === "answer") return formatAnswer(versions);
   const [newest] = versions;
   const value = newest && (newest.payload === undefined ? "delete" : formatVersion(newest));
-  return MESSAGE_LABELS[role](value ?? "").trim();
+  const label = MESSAGE_LABELS[role](value ?? "").trim();
+  return hintFor === undefined ? label : `${label} for ${displayName(hintFor)}`;
 }

@@ -2,6 +2,7 @@
 
 import { capitalize } from "../../../base/formatText.ts";
 import { rotatesAllRequests, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
+import { countUsableStandIns } from "../../../model/protocol/leaderless/standIns.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { formatList } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
@@ -23,6 +24,7 @@ import { describeStalledClients, WRITES_CONTINUE } from "../writes/writeAccessTe
 import { assessClientAvailability, type ClientAvailability, findShrunkenQuorum } from "./leaderlessAvailability.ts";
 import { describeExclusion, explainAwaitedExclusion, narrateMetadataOutage } from "./metadataStories.ts";
 import { describeRepair } from "./repairStories.ts";
+import { describeStandInUse, suggestSloppyQuorum } from "./standInStories.ts";
 
 /** Finds the live replicas outside the largest connected group. */
 function findMinorityReplicas(health: ClusterHealth): readonly ReplicaSummary[] {
@@ -41,6 +43,7 @@ function explainWriteFailure({ config, health }: StoryContext, { bestCoordinator
   const replicaName = displayName(bestCoordinator.replicaId);
   if (health.inputs.metadata?.connected.includes(bestCoordinator.replicaId) === false)
     return `${replicaName} refuses writes, because it cannot reach the metadata's leader.${shrunken ? ` Elsewhere, W has shrunk to ${shrunken}.` : ""}`;
+  if (countUsableStandIns(config) > 0) return `${replicaName} cannot form a quorum, even with the stand-ins.`;
   if (bestCoordinator.availableCopies < writeQuorum) {
     return `A write needs ${formatReplicaCount(writeQuorum)}${usesRegionalQuorums(config) ? " in one region" : ""}, and ${replicaName} ${bestCoordinator.availableCopies === 0 ? "cannot write to any" : `can only write to ${spellNumber(bestCoordinator.availableCopies)}`}.`;
   }
@@ -72,7 +75,7 @@ export function narrateWriteOutage(
     explainedFailures: "writeOutage",
     headline: isRefused ? "No client can write." : "Writes have stopped: too few replicas respond.",
     reason: explainWriteFailure(context, first),
-    ...suggestFix(health, willResume),
+    ...(suggestSloppyQuorum(context, availabilities) ?? suggestFix(health, willResume)),
   };
 }
 
@@ -116,7 +119,8 @@ export function narrateDegradedCluster(
         "Some clients cannot write.",
       ),
       reason: explainWriteFailure(context, firstBlocked),
-      ...(recoverySuggestion ??
+      ...(suggestSloppyQuorum(context, availabilities) ??
+        recoverySuggestion ??
         suggestFix(health, (healthAfter) =>
           assessClientAvailability(healthAfter, healthAfter.rules).every(({ canWrite }) => canWrite),
         )),
@@ -135,6 +139,7 @@ export function narrateDegradedCluster(
     headline: pickFittingHeadline(`${unavailableText}. ${effect}`, `${countHeadline}. ${effect}`, effect),
     reason:
       describeExclusion([health]) ??
+      describeStandInUse(context) ??
       (redirectedClients.length > 0
         ? `${formatClientsByReplica(redirectedClients, state.clients)} now ${redirectedClients.length === 1 ? "uses" : "use"} another replica.`
         : config.writeQuorum < voterCount

@@ -41,6 +41,7 @@ import { explainConflict, findRecentConflict, formatConflictHeadline, isConflict
 import { assessClientAvailability } from "./leaderlessAvailability.ts";
 import { narrateMetadataLeader } from "./metadataStories.ts";
 import { createSettingButton, describeRepair, narrateDivergence } from "./repairStories.ts";
+import { narrateStandIns } from "./standInStories.ts";
 
 const LESSON_SUGGESTION: StorySuggestion = {
   question: "Can you guess what happens next?",
@@ -204,6 +205,7 @@ function narrateHealthy(context: StoryContext): Story {
     narrateAutomaticFaults(context, defaultSentence) ??
     narrateClockSkew(context) ??
     narrateLastFault(context) ??
+    narrateStandIns(context) ??
     (losses.total > 0 || getTriedFaults(context.history).hasKilled ? undefined : introduction) ??
     narrateDisjointQuorums(context);
   if (baseStory !== undefined) return baseStory;

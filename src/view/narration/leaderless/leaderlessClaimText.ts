@@ -8,6 +8,7 @@ import type { LeaderlessClaim, Remedy } from "../../../model/protocol/leaderless
 import { displayName } from "../../names/shownNames.ts";
 import { formatCount, formatList, formatNames } from "../../store/format.ts";
 import { formatItem, type ItemNameContext } from "../itemNames.ts";
+import { nameStandIns } from "../storyPhrases.ts";
 
 type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim, { readonly kind: Kind }>;
 
@@ -51,9 +52,10 @@ function describeOutstampedClaim({ where }: ClaimOfKind<"outstamped">): string {
   return `an older write of the same item has a later timestamp${consequenceText}`;
 }
 
-function describeCopiedClaim({ actor, needed }: ClaimOfKind<"copied">): string {
+function describeCopiedClaim({ actor, needed, standIns }: ClaimOfKind<"copied">): string {
   const holdersText = actor.length === 0 ? "no disk kept it" : `${formatNames(actor)} had it on disk`;
-  return `${holdersText} when it was acknowledged with W = ${needed}`;
+  const hintsText = standIns === undefined ? "" : `, and ${nameStandIns(standIns)} as a hint,`;
+  return `${holdersText}${hintsText} when it was acknowledged with W = ${needed}`;
 }
 
 const DISK_LOSSES: Readonly<Record<ClaimOfKind<"diskLost">["cause"], string>> = {
@@ -86,6 +88,8 @@ function describeRemedy(remedy: Remedy): string {
   switch (remedy.kind) {
     case "overlap":
       return `W + R above ${remedy.replicas}`;
+    case "strictQuorum":
+      return "a strict quorum";
     case "blockingRepair":
       return `blocking read repair${remedy.replicas === undefined ? "" : `, with W + R above ${remedy.replicas},`}`;
   }

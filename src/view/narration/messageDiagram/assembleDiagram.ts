@@ -1,9 +1,11 @@
 /** Completes the steps that were selected for a diagram: adds its columns, the initial state, roles and captions. */
+
 import { formatClock } from "../../../base/formatTime.ts";
-import { type Address, homeReplicaOf, isClient } from "../../../base/ids.ts";
+import { type Address, homeReplicaOf, isClient, isReplica } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import type { EventId } from "../../../model/protocol/events/chronicle.ts";
+import { isStandIn } from "../../../model/protocol/leaderless/standIns.ts";
 import type { RequestId } from "../../../model/protocol/replication/log.ts";
 import type { ClusterStatus } from "../../../model/protocol/steps/clusterStatus.ts";
 import type {
@@ -41,7 +43,7 @@ export interface DiagramSource {
 }
 
 export interface ColumnOptions {
-  readonly cluster: Pick<ClusterConfig, "regions" | "replicaCount">;
+  readonly cluster: Pick<ClusterConfig, "regions" | "replicaCount" | "standIns">;
   /** Clients that get a column even if they take no part, so that the columns stay in place during playback. */
   readonly clients?: readonly Address[];
 }
@@ -49,7 +51,7 @@ export interface ColumnOptions {
 /** The first client stands on the left, and the controller and the other clients on the right. */
 function listColumns(
   { initial, steps, messages, finalStatus = initial.status }: DiagramSource,
-  { cluster: { regions, replicaCount }, clients = [] }: ColumnOptions,
+  { cluster, clients = [] }: ColumnOptions,
 ): readonly DiagramColumn[] {
   const statuses = new Set([...[initial, ...steps].map(({ status }) => status), finalStatus]);
   const addresses = [
@@ -62,9 +64,10 @@ function listColumns(
   ].sort((a, b) => a - b);
   const firstClient = addresses.filter(isClient).slice(0, 1);
   return [...new Set([...firstClient, ...addresses])].map((address) => {
-    const home = isClient(address) ? homeReplicaOf(address, replicaCount) : address;
-    const region = regions.find(({ replicas }) => replicas.some((id) => id === home));
-    return { address, name: displayName(address), detail: region?.name };
+    const home = isClient(address) ? homeReplicaOf(address, cluster.replicaCount) : address;
+    const region = cluster.regions.find(({ replicas }) => replicas.some((id) => id === home));
+    const detail = isReplica(address) && isStandIn(cluster, address) ? "stand-in" : region?.name;
+    return { address, name: displayName(address), detail };
   });
 }
 

@@ -71,6 +71,10 @@ export function describeReceiptReplication(receipt: Receipt, members: readonly R
       `${formatReplicaNames(otherNonHolders)} ${awaitedIds.length > 0 || areDropped ? "not awaited" : "pending"}`,
     );
   if (rolledBack.length > 0) parts.push(`rolled back on ${formatNames(rolledBack)}`);
+  const standIns = members.filter(
+    ({ replicaId, membership }) => membership === "standIn" && storedOn.includes(replicaId),
+  );
+  if (standIns.length > 0) parts.push(`as a hint on ${formatReplicaNames(standIns)}`);
   return parts.join(", ");
 }
 
