@@ -91,6 +91,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
     entries: [
       lesson("write-meets-read", "Quorum overlap", ["W+R>N", "Dynamo"]),
       lesson("kept-letter", "Hinted handoff", ["Cassandra", "eventual consistency"]),
+      lesson("sloppy-quorum", "Sloppy quorums", ["stand-in", "Dynamo", "Riak", "W+R>N"]),
       lesson("read-repair", "Eventual consistency and read repair", [
         "anti-entropy",
         "convergence",

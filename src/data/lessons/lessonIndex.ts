@@ -41,6 +41,7 @@ import retryStormAgain from "./again/retry-storm.json" with { type: "json" };
 import seventhMachineAgain from "./again/seventh-machine.json" with { type: "json" };
 import sixSecondsAgain from "./again/six-seconds.json" with { type: "json" };
 import sixTimesTheSavesAgain from "./again/six-times-the-saves.json" with { type: "json" };
+import sloppyQuorumAgain from "./again/sloppy-quorum.json" with { type: "json" };
 import threeBecomeFiveAgain from "./again/three-become-five.json" with { type: "json" };
 import twoDeadMachinesAgain from "./again/two-dead-machines.json" with { type: "json" };
 import twoReplicasAgain from "./again/two-replicas.json" with { type: "json" };
@@ -90,6 +91,7 @@ import retryStorm from "./retry-storm.json" with { type: "json" };
 import seventhMachine from "./seventh-machine.json" with { type: "json" };
 import sixSeconds from "./six-seconds.json" with { type: "json" };
 import sixTimesTheSaves from "./six-times-the-saves.json" with { type: "json" };
+import sloppyQuorum from "./sloppy-quorum.json" with { type: "json" };
 import threeBecomeFive from "./three-become-five.json" with { type: "json" };
 import twoDeadMachines from "./two-dead-machines.json" with { type: "json" };
 import twoReplicas from "./two-replicas.json" with { type: "json" };
@@ -121,6 +123,7 @@ const files: LessonFiles = {
   "week-asleep": [weekAsleep, weekAsleepAgain],
   "write-meets-read": [writeMeetsRead, writeMeetsReadAgain],
   "kept-letter": [keptLetter, keptLetterAgain],
+  "sloppy-quorum": [sloppyQuorum, sloppyQuorumAgain],
   "fast-clock": [fastClock, fastClockAgain],
   "deleted-shoe": [deletedShoe, deletedShoeAgain],
   "one-shoe-twice": [oneShoeTwice, oneShoeTwiceAgain],

@@ -46,7 +46,15 @@ export const suggestedLectures: readonly SuggestedLecture[] = [
     name: "leaderless",
     title: "Leaderless replication",
     prerequisites: "quorums",
-    lessons: ["write-meets-read", "kept-letter", "read-repair", "fast-clock", "deleted-shoe", "one-shoe-twice"],
+    lessons: [
+      "write-meets-read",
+      "kept-letter",
+      "sloppy-quorum",
+      "read-repair",
+      "fast-clock",
+      "deleted-shoe",
+      "one-shoe-twice",
+    ],
   },
   {
     name: "consistency",

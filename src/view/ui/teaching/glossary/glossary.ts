@@ -156,6 +156,11 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
     definition: "Keeping a write for an unreachable replica, and delivering it when that replica returns.",
     synonyms: ["hint"],
   },
+  {
+    term: "stand-in",
+    definition: "A spare node that keeps a write for a silent replica, and counts in its place in a sloppy quorum.",
+    synonyms: ["fallback node"],
+  },
   { term: "read repair", definition: "Updating a stale replica that a read has discovered.", synonyms: [] },
   {
     term: "anti-entropy",

@@ -40,9 +40,9 @@ export const SYLLABUS_TERMS: readonly Required<GlossaryEntry>[] = [
   {
     term: "sloppy quorum",
     definition:
-      "A quorum that counts stand-ins for unreachable replicas, so a read can miss a write even if W + R > N. It is not simulated: a hint never counts towards W.",
+      "A quorum that counts stand-ins for unreachable replicas, so a read can miss a write even if W + R > N. It is simulated with one or two fixed stand-ins, whereas Dynamo takes the next nodes on its ring.",
     synonyms: [],
-    lesson: "kept-letter",
+    lesson: "sloppy-quorum",
   },
   {
     term: "lease",

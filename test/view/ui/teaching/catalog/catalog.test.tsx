@@ -35,7 +35,7 @@ it.each([
   ["linearizability", ["stale-read"]],
   ["state machine replication", ["six-seconds", "log-repair"]],
   ["membership change", ["add-first", "never-starts", "three-become-five", "plugged-in-again"]],
-  ["lesson 21", ["one-press"]],
+  ["lesson 22", ["one-press"]],
 ])("finds %s", (query, names) => {
   const found = searchCatalog(rows, query).map(({ name }) => name);
   expect(found).toEqual(expect.arrayContaining(names));
