@@ -1,10 +1,12 @@
 /** Measures index recall by comparing each replica's results for fixed queries with an exact search. */
+
 import type { ReplicaId } from "../base/ids.ts";
 import type { CatalogueItem } from "../model/client/workload.ts";
 import type { ClusterView } from "../model/cluster/observer.ts";
 import type { ReplicaRecord } from "../model/cluster/world.ts";
 import { pickProbeQueries } from "../model/observers/search/recallProbe.ts";
 import type { Embedding } from "../model/protocol/item.ts";
+import { isStandIn } from "../model/protocol/leaderless/standIns.ts";
 import type { DivergentQuery, IndexReport } from "../model/protocol/search/indexReports.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";
 import type { IndexEvaluation, IndexQueries } from "./replicaIndex.ts";
@@ -82,7 +84,8 @@ export async function buildIndexReport(run: AnyHostedRun): Promise<IndexReport> 
   const { catalogue } = state.workload;
   const questions = pickProbeQueries(catalogue);
   const queries = questions.map(({ values }) => values);
-  const liveReplicas = state.replicas.filter((replica) => replica.alive);
+  const replicas = state.replicas.filter(({ id }) => !isStandIn(state.config.cluster, id));
+  const liveReplicas = replicas.filter((replica) => replica.alive);
   const evaluations = new Map<ReplicaId, IndexEvaluation>();
   const question = { queries, k: NEIGHBOURS };
   const evaluate = async (replica: ReplicaRecord) =>
@@ -94,7 +97,7 @@ export async function buildIndexReport(run: AnyHostedRun): Promise<IndexReport> 
     at: state.now,
     k: NEIGHBOURS,
     queries: queries.length,
-    replicas: state.replicas.map(({ id, alive: isAlive }) => ({
+    replicas: replicas.map(({ id, alive: isAlive }) => ({
       replicaId: id,
       alive: isAlive,
       index: evaluations.get(id)?.standing,

@@ -41,7 +41,7 @@ export function pickReplicaToKill({
   replicas,
   lanes,
 }: Pick<RunState, "replicas" | "lanes">): ReplicaSummary | undefined {
-  const peers = replicas.filter(({ alive, role }) => alive && role === "peer");
+  const peers = replicas.filter(({ alive, role, membership }) => alive && role === "peer" && membership !== "standIn");
   const isPeer = (id: ReplicaId | undefined) => peers.find(({ replicaId }) => replicaId === id);
   const last = lanes.writes.findLast(({ writer }) => isPeer(writer) !== undefined);
   return currentLeader(replicas) ?? isPeer(last?.writer) ?? peers[0];

@@ -6,6 +6,7 @@ import type { ClusterView } from "../../cluster/observer.ts";
 import type { ReplicaRecord } from "../../cluster/world.ts";
 import { liveLeader } from "../../cluster/world.ts";
 import { linkKey } from "../../network/network.ts";
+import { isStandIn } from "../../protocol/leaderless/standIns.ts";
 import { allMembersOf } from "../../protocol/membership/membership.ts";
 import type { LagSample } from "../../protocol/samples.ts";
 import { entryAt, type Log, lastLogIndex, termAt } from "../../replica/log.ts";
@@ -104,10 +105,16 @@ function countHintsByRecipient(replicas: ClusterView["replicas"]): readonly numb
 }
 
 /** A sample of a leaderless cluster: how far each replica is behind, and the hints that others keep for it. */
-export function sampleLeaderlessLag(divergence: DivergenceState, { replicas }: ClusterView, at: Micros): LagSample {
-  const lags = replicas.map((replica) => measureDivergence(divergence, replica, at));
+export function sampleLeaderlessLag(
+  divergence: DivergenceState,
+  { replicas, config }: ClusterView,
+  at: Micros,
+): LagSample {
+  const lags = replicas
+    .filter(({ id }) => !isStandIn(config.cluster, id))
+    .map((replica) => measureDivergence(divergence, replica, at));
   const [lag, queueDepth] = [lags.map((entry) => entry.lag), lags.map(({ entries }) => entries)];
-  return { at, lag, queueDepth, hintCounts: countHintsByRecipient(replicas) };
+  return { at, lag, queueDepth, hintCounts: countHintsByRecipient(replicas).slice(0, lags.length) };
 }
 
 /** A sample of the lag and queue depth of every replica at `at`, measured against the log of `leader`. */

@@ -12,7 +12,9 @@ export interface CopyNotes {
 /** Further siblings are only counted. */
 export const MAX_DRAWN_SIBLINGS = 2;
 
-export function listCopyNotes({ applied, logged, hints, isStale, isStopped }: ReplicaCopy): CopyNotes {
+export function listCopyNotes({ applied, logged, hints, isStale, isStopped, isStandIn }: ReplicaCopy): CopyNotes {
+  const recipients = [...new Set(hints.map(({ to }) => displayName(to)))].join(", ");
+  if (isStandIn) return { applied: [recipients === "" ? "stand-in" : `stand-in for ${recipients}`], logged: "" };
   const [hint] = hints;
   const notes = [
     isStale && "stale",

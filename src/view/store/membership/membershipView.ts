@@ -20,6 +20,11 @@ export function isVotingMember({ membership = "voter" }: HasMembership): boolean
   return membership === "voter";
 }
 
+/** False for a stand-in, which has only hints, and so nothing to read, search or index. */
+export function holdsItems({ membership }: HasMembership): boolean {
+  return membership !== "standIn";
+}
+
 export function filterVoters<Replica extends HasMembership>(replicas: readonly Replica[]): readonly Replica[] {
   return replicas.every(isVotingMember) ? replicas : replicas.filter(isVotingMember);
 }

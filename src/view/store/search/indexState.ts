@@ -97,13 +97,13 @@ function describeRefreshWait(writes: number, remaining: Micros, interval: Micros
   };
 }
 
-/** Undefined if the replica is down, or if the run has neither an index nor a refresh interval. */
+/** Undefined if the replica is down or a stand-in, or if the run has neither an index nor a refresh interval. */
 export function describeIndexState(
-  { replicaId, alive, status, unsearchableWrites = 0 }: ReplicaFrame,
+  { replicaId, alive, status, membership, unsearchableWrites = 0 }: ReplicaFrame,
   { config: { cluster }, virtualNow }: Pick<Frame, "config" | "virtualNow">,
   withheld?: HiddenSpoiler,
 ): IndexState | undefined {
-  if (!alive || !hasIndexOrRefresh(cluster)) return undefined;
+  if (!alive || membership === "standIn" || !hasIndexOrRefresh(cluster)) return undefined;
   const { searchIndex, refreshInterval = ZERO } = cluster;
   const { indexRebuild, refresh, vectorCount, isQuarantined, needsCatchUp } = status;
   if (indexRebuild !== undefined) return describeRebuild(indexRebuild, vectorCount, virtualNow, withheld);

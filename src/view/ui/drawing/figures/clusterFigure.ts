@@ -29,7 +29,12 @@ import {
 import { convertToStageUnits, type StageScope, type StageSize } from "../../../layout/stage/stageSizes.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import type { StageMarks } from "../../../narration/selectStory.ts";
-import { filterVoters, isVotingMember, withCurrentMembers } from "../../../store/membership/membershipView.ts";
+import {
+  holdsItems,
+  isVotingMember,
+  listReplicaIds,
+  withCurrentMembers,
+} from "../../../store/membership/membershipView.ts";
 import type { HiddenSpoiler } from "../../../store/search/indexState.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
 import type { createControllerFigure } from "./controllerFigure.ts";
@@ -398,17 +403,16 @@ function redirectorOf(flights: readonly MessageFrame[], client: Address): string
 
 /** Keeps each tab stop in `previous` that is still on the stage, and otherwise uses the first element of its group. */
 export function resolveTabStops(frame: Frame, previous?: TabStops): TabStops {
-  const voters = filterVoters(frame.replicas).map(({ replicaId }) => replicaId);
+  const voters = listReplicaIds(frame.replicas.filter((replica) => isVotingMember(replica) || !holdsItems(replica)));
   const clients = frame.clients.map(({ clientId }) => clientId);
   const linkedIds = frame.controller ? [...voters, CONTROLLER] : voters;
   const [a, b] = linkedIds;
   const first = { replica: a ?? 0, link: a && b ? undirectedLinkKey(a, b) : "", client: clients[0] ?? 0 };
   if (previous === undefined) return first;
-  const existingIds = new Set<number>(
-    frame.replicas.flatMap((replica) =>
-      isVotingMember(replica) || (replica.alive && replica.membership !== "left") ? [replica.replicaId] : [],
-    ),
-  );
+  const existingIds = new Set<number>([
+    ...voters,
+    ...listReplicaIds(frame.replicas.filter(({ alive, membership }) => alive && membership !== "left")),
+  ]);
   const drawnIds = new Set<number>([...linkedIds, ...clients]);
   return {
     replica: existingIds.has(previous.replica) ? previous.replica : first.replica,

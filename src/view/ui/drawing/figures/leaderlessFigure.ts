@@ -28,7 +28,10 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
   const draw = (model: LeaderlessViewModel, markedId: string | undefined, uiState: ReplicaUiState) => {
     if (sizes === undefined) return;
     const role = model.isDown || model.nonVoter ? undefined : model.metadataRole;
-    const displayModel = role ? { ...model, state: sizes.isTerse ? role.terse : role.words } : model;
+    // The followed item's label says what a stand-in is and holds.
+    const isBareStandIn = model.isStandIn && !sizes.copySpace;
+    const state = model.state || (isBareStandIn && model.hints === undefined ? "empty" : "");
+    const displayModel = { ...model, state: role ? (sizes.isTerse ? role.terse : role.words) : state };
     const { realNow, isSlowMotion, isAnimated, isOpen } = uiState;
     // A count of all stale items would seem to contradict the followed item's label.
     const isBehind = gapFilter.isSettled(displayModel.missingCount > 0 && !sizes.hidesLog, realNow, isSlowMotion);
@@ -41,6 +44,7 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
     body.glyph.draw({
       name: displayModel.name,
       isDown: displayModel.isDown,
+      isStandIn: model.isStandIn,
       missingCount: isBehind ? displayModel.missingCount : 0,
       ranges: isBehind ? displayModel.ranges : displayModel.ranges.map(() => true),
       // The followed item's label takes the place of the words that explain the colour, and says more.
@@ -62,7 +66,8 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
           : 0;
       const colourText = writer === undefined ? "" : isTerse ? "new write" : `new write via ${writer}`;
       // A card with only this row has no other place for the count.
-      card.labelCells(sizes.visibleParts === "log" && detail === "plain" ? formatLacking(staleCount) : colourText);
+      const rowText = sizes.visibleParts === "log" && detail === "plain" ? formatLacking(staleCount) : colourText;
+      card.labelCells(isBareStandIn ? "stand-in" : rowText);
       const showsLowerRow = isFull || (detail === "short" && isOpen);
       // The followed item's label counts its own hints, and a second count would seem to contradict it.
       const shownModel = sizes.copySpace ? { ...displayModel, hints: undefined } : displayModel;

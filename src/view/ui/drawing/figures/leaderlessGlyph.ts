@@ -1,9 +1,9 @@
 /**
  * A leaderless replica's glyph: its name and number of stale items. Protocol marks add a ring of hash ranges. The disc
- * is coloured while the replica has a write that has not reached every replica.
+ * is coloured while the replica has a write that has not reached every replica. A stand-in is a hollow square.
  */
 import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
-import { appendSvg, setVisible, writeAttribute, writeText } from "./domUpdates.ts";
+import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import { createHashRangeRing } from "./hashRangeRing.ts";
 import { formatLacking } from "./leaderlessCardText.ts";
 import { createGlyphBase, glyphTextMetrics } from "./replicaGlyph.ts";
@@ -12,6 +12,7 @@ import { createGlyphBase, glyphTextMetrics } from "./replicaGlyph.ts";
 interface LeaderlessGlyphView {
   readonly name: string;
   readonly isDown: boolean;
+  readonly isStandIn: boolean;
   readonly missingCount: number;
   readonly ranges: readonly boolean[];
   /** Undefined once all of the replica's writes are fully replicated. */
@@ -20,7 +21,7 @@ interface LeaderlessGlyphView {
 
 /** Appends the glyph, centred on the origin. */
 export function createLeaderlessGlyph(parent: Element) {
-  const frame = createGlyphBase(parent, "circle", (group) => appendSvg(group, "g"));
+  const frame = createGlyphBase(parent, "rect", (group) => appendSvg(group, "g"));
   const { element, backLayer: ringLayer, disc, name, termLabel } = frame;
   const ring = createHashRangeRing(ringLayer);
   let sizes: StageSizes | undefined;
@@ -29,15 +30,16 @@ export function createLeaderlessGlyph(parent: Element) {
     sizes = next;
     frame.resize(next);
     ring.resize(next);
-    writeAttribute(disc, "r", next.discRadius);
   };
 
-  const draw = ({ name: label, isDown, missingCount, ranges, hue }: LeaderlessGlyphView) => {
+  const draw = ({ name: label, isDown, isStandIn, missingCount, ranges, hue }: LeaderlessGlyphView) => {
     if (sizes === undefined) return;
-    writeAttribute(element, "data-shape", isDown ? "dead" : "peer");
+    writeAttribute(element, "data-shape", isDown ? "dead" : isStandIn ? "standIn" : "peer");
+    const half = sizes.discRadius * (isStandIn ? 0.9 : 1);
+    writeAttributes(disc, { x: -half, y: -half, width: 2 * half, height: 2 * half, rx: isStandIn ? half / 5 : half });
     writeAttribute(element, "data-hue", hue ?? "settled");
     const isMissingItems = missingCount > 0;
-    setVisible(ringLayer, !isDown && sizes.detail !== "plain");
+    setVisible(ringLayer, !isDown && !isStandIn && sizes.detail !== "plain");
     ring.draw(ranges);
     setVisible(name, !isDown);
     writeText(name, label);

@@ -34,6 +34,7 @@ export interface LeaderlessViewModel {
   readonly metadataRole?: MetadataRole | undefined;
   readonly name: string;
   readonly isDown: boolean;
+  readonly isStandIn: boolean;
   readonly missingCount: number;
   /** The formatted lag if it is long. Otherwise empty. */
   readonly lagText: string;
@@ -189,25 +190,23 @@ export function buildLeaderlessViewModel(
   const nonVoter = describeNonVoter(replica, []);
   const { followedItem } = context.frame;
   const writer = followedItem ? findFollowedWriter(followedItem, replicaId) : findUnsettledWriter(peer, writtenItems);
+  const isStandIn = replica.membership === "standIn";
+  const note = alive
+    ? plural(replica.status.vectorCount, "vector")
+    : `${formatCount(peer.staleItemCount)} missing on disk`;
+  const shownItems = isStandIn ? [] : writtenItems;
   const model = {
     nonVoter,
     name,
     isDown: !alive,
+    isStandIn,
     missingCount: peer.staleItemCount,
     lagText: nonVoter === undefined && replica.lag >= LONG_LAG ? formatDuration(replica.lag) : "",
     ranges: peer.ranges,
     hue: coordinatorHue(replicaId, cluster),
     unsettledHue: writer === undefined ? undefined : coordinatorHue(writer, cluster),
     unsettledWriter: writer === undefined || !alive ? undefined : displayName(writer),
-    state: !alive
-      ? "down"
-      : isIsolated
-        ? "isolated"
-        : nonVoter === undefined
-          ? ""
-          : nonVoter.isRemoved
-            ? "removed"
-            : "joining",
+    state: !alive ? "down" : isIsolated ? "isolated" : nonVoter?.isRemoved ? "removed" : nonVoter ? "joining" : "",
     metadataRole: describeMetadataRole(replica, context.frame),
     lastTask: lastTaskOf(replicaId, ownWrite, context),
     replication:
@@ -215,8 +214,8 @@ export function buildLeaderlessViewModel(
         ? undefined
         : { storedCount: ownWrite.replicaCount, total: replicaCount, writeQuorum: context.writeQuorum },
     hints: hintCount === 0 ? undefined : { count: hintCount, receivers: receiversOf(peer) },
-    note: alive ? plural(replica.status.vectorCount, "vector") : `${formatCount(peer.staleItemCount)} missing on disk`,
-    cells: writtenItems.map((item, index) => cellOf(item, peer.itemStatuses[index] ?? "missing", name, context)),
+    note: isStandIn ? "" : note,
+    cells: shownItems.map((item, index) => cellOf(item, peer.itemStatuses[index] ?? "missing", name, context)),
     faults: listMachineFaults(replica),
   };
   return { ...model, accessibleName: accessibleName(model, isIsolated, ownWrite, peer, context) };
@@ -266,13 +265,13 @@ function accessibleName(
   { ranges, itemStatuses, hints }: LeaderlessFrame,
   context: LeaderlessContext,
 ): string {
-  const parts = [`replica ${model.name}`];
+  const parts = [`${model.isStandIn ? "stand-in" : "replica"} ${model.name}`];
   if (model.isDown) parts.push("down");
   if (isIsolated) parts.push("isolated");
   if (model.metadataRole) parts.push(model.metadataRole.spoken);
-  parts.push(
-    model.missingCount === 0 ? "up to date" : `missing the newest version of ${plural(model.missingCount, "item")}`,
-  );
+  if (model.missingCount > 0) parts.push(`missing the newest version of ${plural(model.missingCount, "item")}`);
+  else if (!model.isStandIn) parts.push("up to date");
+  else if (model.hints === undefined) parts.push("empty");
   const differingCount = ranges.filter((isEqual) => !isEqual).length;
   if (differingCount > 0) parts.push(`differs in ${differingCount} of ${ranges.length} hash ranges`);
   if (ownWrite !== undefined)

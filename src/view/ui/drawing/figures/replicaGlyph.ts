@@ -24,7 +24,7 @@ const DIAMOND = { near: 1 / 3, far: 2 / 3 };
 type GlyphSizes = ReturnType<typeof computeGlyphSizes> & Pick<StageSizes, "detail">;
 
 /** Adds to `parent` the common parts of all glyphs of replicas. `rings` adds the elements behind the disc. */
-export function createGlyphBase<Rings, Body extends "path" | "circle">(
+export function createGlyphBase<Rings, Body extends "path" | "rect">(
   parent: Element,
   body: Body,
   rings: (element: SVGGElement) => Rings,

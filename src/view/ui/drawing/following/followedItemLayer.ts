@@ -1,5 +1,6 @@
 /** Adds the followed item to the stage: every replica's version and the clients' captions. */
-import type { ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { FollowedItem, ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
 import { listFollowingVariants } from "../../../layout/following/followingVariants.ts";
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import type { CopySpace } from "../../../layout/stage/stageSizes.ts";
@@ -17,6 +18,13 @@ interface PlacedCopy {
   readonly space: CopySpace;
 }
 
+/** A stand-in has nothing but hints, so its label shows their versions. */
+function findShownCopy(item: FollowedItem | undefined, id: ReplicaId): ReplicaCopy | undefined {
+  const standIn = item?.standIns?.find(({ replicaId }) => replicaId === id);
+  if (standIn === undefined) return item?.copies.find(({ replicaId }) => replicaId === id);
+  return { ...standIn, isStandIn: true, applied: standIn.hints.map(({ version }) => version).reverse() };
+}
+
 function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
   const copyLabels = new FigureSet<PlacedCopy, HTMLElement>(
     ({ copy }) => JSON.stringify(copy),
@@ -25,7 +33,7 @@ function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
   return {
     drawCopies: ({ followedItem }) => {
       const placedCopies = layout.replicas.flatMap(({ replicaId, offRingSizes }): readonly PlacedCopy[] => {
-        const copy = followedItem?.copies.find((candidate) => candidate.replicaId === replicaId);
+        const copy = findShownCopy(followedItem, replicaId);
         const card = nodes.querySelector(`[data-replica="${replicaId}"] > .stage-card`);
         const space = (offRingSizes ?? layout.sizes).copySpace;
         return copy && card && space ? [{ copy, card, space }] : [];

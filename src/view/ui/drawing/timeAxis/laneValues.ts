@@ -17,6 +17,7 @@ import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
 import { bucketAt, type WriteBucket } from "../../../layout/timeline/writeBuckets.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { formatPercent } from "../../../store/format.ts";
+import { holdsItems } from "../../../store/membership/membershipView.ts";
 import type { LaneSeries, ReplicaSummary } from "../../../store/runState.ts";
 
 interface ReplicaValue {
@@ -139,7 +140,7 @@ export function readLanesAtPlayhead(
   const leaderships = liveReplicas.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
   const highest = Math.max(0, ...liveReplicas.map((summary) => summary.term));
   // Rows are indexed by slot, with NaN for a replica that has left.
-  const slots = replicaIds(replicas.at(-1)?.replicaId ?? 0).map((id) =>
+  const slots = replicaIds(replicas.findLast(holdsItems)?.replicaId ?? 0).map((id) =>
     replicas.find((candidate) => candidate.replicaId === id),
   );
   const rowOf = (readValue: (replica: ReplicaSummary) => number) =>

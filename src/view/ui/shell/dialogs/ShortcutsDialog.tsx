@@ -25,8 +25,7 @@ function formatActionShortcut({ id, key = "" }: Action): string {
 /** The keys that select a replica, or a machine while all shards are shown. */
 function selectRow(state: ViewState): KeyRow {
   const machines = isShardOverview(state) ? state.sharded?.machines.length : undefined;
-  const count =
-    machines ?? state.membership?.members.voters.at(-1) ?? state.config?.cluster.replicaCount ?? MAX_UI_REPLICAS;
+  const count = machines ?? state.membership?.members.voters.at(-1) ?? (state.replicas.length || MAX_UI_REPLICAS);
   const key = `1 – ${Math.min(count, MAX_UI_REPLICAS)}`;
   return { key, name: machines === undefined ? "Select a replica" : "Select a machine" };
 }

@@ -26,6 +26,7 @@ import {
   type PartitionPreset,
   type Side,
   type Sides,
+  STAND_INS_PRESET_ID,
   sidesToGroups,
 } from "./partitionSides.ts";
 
@@ -43,7 +44,8 @@ function useSides(
   const [choice, setChoice] = useState<Sides | string>();
   const findSides = (presetId: string | undefined): Sides | undefined =>
     presets.find(({ id }) => id === presetId)?.sides;
-  const suggestedSides = groups.length > 0 || isPuzzle ? undefined : findSides(DEFAULT_PRESET_ID);
+  const suggestedSides =
+    groups.length > 0 || isPuzzle ? undefined : (findSides(STAND_INS_PRESET_ID) ?? findSides(DEFAULT_PRESET_ID));
   const sides =
     typeof choice === "object"
       ? fitSidesToMembers(choice, members)
@@ -94,7 +96,7 @@ function describeMember(address: Address, { replicas, clients, controller, metad
   const replica = replicas.find(({ replicaId }) => replicaId === address);
   if (replica?.membership === "removed") return "removed";
   if (replica === undefined || !replica.alive) return "down";
-  if (!isVotingMember(replica)) return "learner";
+  if (!isVotingMember(replica)) return replica.membership === "standIn" ? "stand-in" : "learner";
   if (replica.role === "peer") return address === metadataLeader ? "leads the metadata" : "";
   return replica.role === "preCandidate" ? "candidate" : replica.role;
 }

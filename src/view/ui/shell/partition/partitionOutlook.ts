@@ -18,7 +18,7 @@ import { countGuaranteedCopies, countVotesToElect } from "../../../../model/prot
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { formatReplicaNames, formatStageNames } from "../../../narration/storyPhrases.ts";
-import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
+import { filterVoters, holdsItems, listReplicaIds } from "../../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 
 type Voter = Pick<ReplicaSummary, "replicaId" | "alive" | "role" | "conditions" | "isQuarantined">;
@@ -28,6 +28,7 @@ interface SideVoters {
   readonly running: readonly ReplicaId[];
   readonly storingIds: readonly ReplicaId[];
   readonly leader: ReplicaId | undefined;
+  readonly standInIds?: readonly ReplicaId[];
 }
 
 export function classifyVoters(voters: readonly Voter[]): SideVoters {
@@ -61,7 +62,7 @@ const describeLeaderBasedSide: DescribeSide = (config, rules, { running, storing
   return `cannot elect a leader, but ${name} still acknowledges writes${mayDegrade(config) ? " in degraded mode" : ""}`;
 };
 
-const describeLeaderlessSide: DescribeSide = (config, rules, { running, storingIds }) => {
+const describeLeaderlessSide: DescribeSide = (config, rules, { running, storingIds, standInIds = [] }) => {
   const describeSize = (size: number): string =>
     `${plural(size, "replica")}${usesRegionalQuorums(config) ? " in one region" : ""}`;
   const canRead = running.some((id) => rules.canRead(id, running));
@@ -73,7 +74,7 @@ const describeLeaderlessSide: DescribeSide = (config, rules, { running, storingI
     running.filter((id) => votingMachines.includes(id)).length < countVotesToElect(votingMachines.length)
   )
     return `${canRead ? "can search, but" : "cannot search, and"} refuses writes without a majority for the metadata`;
-  if (running.some((id) => rules.canAcknowledge(id, running, storingIds))) {
+  if (running.some((id) => rules.canAcknowledge(id, [...running, ...standInIds], [...storingIds, ...standInIds]))) {
     return canRead ? "can write and search" : `can write, but ${needsAnswers}`;
   }
   if (canRead) return `can search, but ${quorumText}`;
@@ -107,14 +108,17 @@ export function describePartitionSide(
   const names = formatStageNames(group);
   const onSide = summaries.filter(({ replicaId: id }) => group.includes(id));
   const voters = filterVoters(onSide);
-  if (!onSide.some(({ alive }) => alive)) return `${names}: no replica is running, so requests go unanswered.`;
+  if (!onSide.some((node) => node.alive && holdsItems(node)))
+    return `${names}: no replica is running, so requests go unanswered.`;
   if (!voters.some(({ alive }) => alive)) return `${names}: no voting replica is running, so writes stop.`;
-  const side = classifyVoters(voters);
+  const standInIds = classifyVoters(onSide.filter((node) => !holdsItems(node))).storingIds;
+  const side = { ...classifyVoters(voters), standInIds };
   const rules = quorumRulesAmong(config, listReplicaIds(filterVoters(summaries)));
   const abilities = DESCRIBERS[kindOfCluster(config)](config, rules, side, group.some(isClient));
   const countParts = [
     `${side.running.length} of ${plural(config.replicaCount, "replica")}`,
     ...listImpairments(voters, side),
+    ...(standInIds.length > 0 ? [plural(standInIds.length, "stand-in")] : []),
   ];
   return `The side with ${names} (${countParts.join(", ")}) ${abilities}.`;
 }

@@ -1,5 +1,6 @@
 /** The logic of the partition form: assignments to sides, and presets. */
 
+import { plural } from "../../../../base/formatText.ts";
 import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import type { Region } from "../../../../model/protocol/config/config.ts";
 import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
@@ -7,7 +8,7 @@ import { listOwnMembers } from "../../../../model/protocol/controller/controller
 import { countVotesToElect } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { currentLeader, isClientInRegion } from "../../../store/clusterSelectors.ts";
-import { filterVoters } from "../../../store/membership/membershipView.ts";
+import { filterVoters, holdsItems } from "../../../store/membership/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../../../store/runState.ts";
 
 const SIDES = ["A", "B", "C", "D", "E", "F", "G", "H", "I"] as const;
@@ -102,6 +103,7 @@ export function fitSidesToMembers(sides: Sides, members: Participants): Sides {
 }
 
 export const DEFAULT_PRESET_ID = "withClients";
+export const STAND_INS_PRESET_ID = "withStandIns";
 
 export interface PartitionPreset {
   /** Stays the same when an election changes the name. */
@@ -143,7 +145,20 @@ export function buildPartitionPresets(members: Participants): readonly Partition
     },
     { id: "controller", name: "Controller alone", sides: splitInTwo(members, isController) },
   ];
+  const standIns = members.replicas.filter((node) => !holdsItems(node));
+  const withStandIns = splitByHome(
+    (address) => isLeader(address) || standIns.some(({ replicaId }) => replicaId === address),
+  );
   return [
+    ...(standIns.length > 0
+      ? [
+          {
+            id: STAND_INS_PRESET_ID,
+            name: `${leaderName} with ${plural(standIns.length, "stand-in")}`,
+            sides: withStandIns,
+          },
+        ]
+      : []),
     { id: "alone", name: `${leaderName} alone`, sides: splitInTwo(members, isLeader) },
     { id: DEFAULT_PRESET_ID, name: `${leaderName} and its clients`, sides: splitByHome(isLeader) },
     ...(isSeparate ? controllerPresets : total > 3 && total % 2 === 0 ? [minority] : []),

@@ -93,7 +93,7 @@ export function MapList({ scene, onAsk }: MapListProps) {
   const positions = listMode === "inSight" ? inSight : differencesOf(model, large);
   const omittedCount = positions.length - MAX_LISTED_ITEMS;
   const replicas = useViewState((state) => state.replicas);
-  const running = replicas.filter(({ alive }) => alive);
+  const running = replicas.filter(({ alive, membership }) => alive && membership !== "standIn");
   const isDown = large === "all" ? running.length === 0 : running.every(({ replicaId }) => replicaId !== large);
   return (
     <section className="map-list column gap-1 box pad-y-2 pad-x-3" aria-label="Items on the map">

@@ -8,6 +8,7 @@ import {
   type NetworkConfig,
   type RunConfig,
 } from "../../../../../model/protocol/config/config.ts";
+import { listStandIns } from "../../../../../model/protocol/leaderless/standIns.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { displayName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
@@ -35,6 +36,7 @@ interface Ends {
 function useEnds(config: RunConfig) {
   const addresses = [
     ...useReplicaIds(),
+    ...listStandIns(config.cluster),
     ...(hasController(config.cluster) ? [CONTROLLER] : []),
     ...clientIds(config.workload.clients),
   ];

@@ -2,6 +2,7 @@
 
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import type { ItemStatus } from "../../../../../model/protocol/replication/replicaFrame.ts";
+import { holdsItems } from "../../../../store/membership/membershipView.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import type { ItemCell } from "../../../drawing/figures/itemShapes.ts";
 import { findWriteQuorum } from "../../../drawing/figures/leaderlessViewModel.ts";
@@ -41,7 +42,8 @@ export const MARK_CELLS: Partial<Readonly<Record<LeaderlessMark, Partial<ItemCel
 
 /** The marks that a frame uses, beginning with the marks for problems. */
 export function listLeaderlessMarks(frame: Frame): readonly LeaderlessMark[] {
-  const { recentWrites = [], replicas } = frame;
+  const { recentWrites = [] } = frame;
+  const replicas = frame.replicas.filter(holdsItems);
   const writeQuorum = findWriteQuorum(frame);
   const peers = replicas.flatMap(({ leaderless, alive }) =>
     leaderless === undefined ? [] : [{ ...leaderless, alive }],
@@ -53,7 +55,7 @@ export function listLeaderlessMarks(frame: Frame): readonly LeaderlessMark[] {
     absent: hasStatus("missing"),
     older: hasStatus("outdated"),
     differing: peers.some(({ ranges, alive }) => alive && ranges.includes(false)),
-    kept: peers.some(({ hints }) => hints.length > 0),
+    kept: frame.replicas.some(({ leaderless }) => leaderless?.hints.length),
     deleted: recentWrites.some(({ isDeleted }) => isDeleted),
     unsettled: hasStatus("newest") && replicas.length <= HUE_COUNT,
     unsettledInRegion: hasStatus("newest") && replicas.length > HUE_COUNT,
@@ -73,7 +75,7 @@ export function isLeaderlessMark(mark: string): mark is LeaderlessMark {
 
 /** The hue of the latest write that has not reached every replica. */
 export function pendingWriteHue({ recentWrites = [], replicas, config }: Frame): number {
-  const writer = recentWrites.findLast(({ replicaCount }) => replicaCount < replicas.length)?.version.stamp
-    ?.coordinator;
+  const total = replicas.filter(holdsItems).length;
+  const writer = recentWrites.findLast(({ replicaCount }) => replicaCount < total)?.version.stamp?.coordinator;
   return writer === undefined ? 1 : coordinatorHue(writer, config.cluster);
 }

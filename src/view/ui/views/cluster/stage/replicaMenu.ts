@@ -12,7 +12,7 @@ import { replayWithLeader } from "../../../../controllers/runLifecycle.ts";
 import { searchOnReplica } from "../../../../controllers/search/search.ts";
 import { type ClusterKindText, selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
-import { isVotingMember } from "../../../../store/membership/membershipView.ts";
+import { holdsItems, isVotingMember } from "../../../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../../../store/runState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { explainRollbackEntries } from "./explainRollback.ts";
@@ -88,9 +88,9 @@ export function buildReplicaMenu(
       ...(replica.alive ? [] : dropSentMessagesEntries(replicaId, frame)),
       ...(isIsolated ? healEntries : isolateEntries),
       ...slowDownEntries(replica, state),
-      ...lagEntries(replica),
+      ...(holdsItems(replica) ? lagEntries(replica) : []),
       ...(selectSupports(state, "timeOut") ? [timeOutEntry(replica, state)] : []),
-      ...panelEntries(inspectEntry, searchEntry),
+      ...panelEntries(inspectEntry, ...(holdsItems(replica) ? [searchEntry] : [])),
     ],
     submenuEntries("more", "More", submenus),
   ];

@@ -55,7 +55,7 @@ export const CompactCluster = memo(function CompactCluster({ detail, figure }: R
   const movedFocus = useRef<Address>(undefined);
   const renderMember = (member: ClusterMember): ReactNode => {
     const { id, kind } = member;
-    const hasDetails = kind === "replica" && isReplica(id);
+    const hasDetails = kind === "replica" && isReplica(id) && !member.isStandIn;
     return (
       <li key={id} className="compact-member" data-kind={kind} data-looked={id === highlighted ? "" : undefined}>
         <MemberButton member={member} movedFocus={movedFocus} />

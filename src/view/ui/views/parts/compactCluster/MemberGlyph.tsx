@@ -6,7 +6,7 @@ import { MemberMark } from "../../cluster/stage/MemberMark.tsx";
 import type { ClusterMember } from "./clusterMembers.ts";
 
 export function MemberGlyph({ member }: { readonly member: ClusterMember }): ReactNode {
-  const { kind, name, shape, hue, faults, controllerRole } = member;
+  const { kind, name, shape, hue, faults, controllerRole, isStandIn } = member;
   if (kind === "controller") return <span className="compact-controller bold">{name}</span>;
   const fault = faults[0]?.kind;
   return (
@@ -22,7 +22,7 @@ export function MemberGlyph({ member }: { readonly member: ClusterMember }): Rea
           {shape === "candidate" ? (
             <path className="compact-body" d="M0-23L23 0L0 23L-23 0Z" />
           ) : (
-            <circle className="compact-body" r="18.5" />
+            <rect className="compact-body" x="-18.5" y="-18.5" width="37" height="37" rx={isStandIn ? 4 : 18.5} />
           )}
           <text
             className="bold"

@@ -40,6 +40,7 @@ export interface ClusterMember {
   /** Undefined for the neutral colour. */
   readonly hue?: number | undefined;
   readonly role: string;
+  readonly isStandIn?: boolean;
   readonly term?: number | undefined;
   /** Set if a member of the controller, or a voter of the metadata, runs on this machine. */
   readonly controllerRole?: MemberRole | undefined;
@@ -60,6 +61,7 @@ function describeRole(replica: ReplicaFrame, { replicas }: Frame): string {
     return isSucceeded ? "old leader" : "leader";
   }
   if (membership === "removed") return "removed";
+  if (membership === "standIn") return "stand-in";
   if (!isVotingMember(replica)) return membership === "learner" && status.role !== "peer" ? "learner" : "joining";
   if (status.role === "peer") return "replica";
   return status.role === "preCandidate" ? "pre-candidate" : status.role;
@@ -97,6 +99,7 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
     shape: shapeOfRole(replica),
     hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
     role: describeRole(replica, frame),
+    isStandIn: membership === "standIn",
     controllerRole: findMemberRoleBeside(frame, id),
     roleLabels: getRoleLabels(frame),
     term: alive ? term : undefined,

@@ -8,6 +8,7 @@ import { getAnswerViaReplica } from "../../../../../store/search/clientResults.t
 import type { ReadPrediction } from "../../../../../store/search/readPrediction.ts";
 import { useViewState } from "../../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../../shared/hooks/useAnsweringReplica.ts";
+import { useReplicaIds } from "../../../../shared/hooks/useReplicaIds.ts";
 import { canPreviewClient } from "../../../../shared/hooks/useSearchPreview.ts";
 
 export interface PreviewSource {
@@ -22,7 +23,7 @@ export function usePreviewSource(): PreviewSource {
   const replicas = useViewState((state) => state.replicas);
   const clients = useViewState((state) => (canPreviewClient(state) ? state.clients.length : 0));
   const chosenSource = useViewState(({ search }) => search.replicaId ?? search.clientId);
-  const choices: readonly Address[] = [...clientIds(clients), ...replicas.map(({ replicaId }) => replicaId)];
+  const choices: readonly Address[] = [...clientIds(clients), ...useReplicaIds()];
   const source = choices.find((candidate) => candidate === chosenSource) ?? choices[0];
   const prediction = useAnsweringReplica(source !== undefined && isClient(source) ? source : undefined);
   const replicaId: ReplicaId | undefined = source === undefined || !isReplica(source) ? prediction?.replicaId : source;
