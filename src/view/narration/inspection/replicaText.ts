@@ -1,9 +1,11 @@
 /** Describes a replica's state, under the names of the Raft paper where it has them. */
 import { plural } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
+import { isReplica } from "../../../base/ids.ts";
 import { type Micros, NEVER, timeBetween } from "../../../base/units.ts";
 import { electsLeader, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { InspectedReplica, Inspection } from "../../../model/protocol/inspection/inspection.ts";
+import { isStandIn } from "../../../model/protocol/leaderless/standIns.ts";
 import type { ReplicaStatus, Role } from "../../../model/protocol/replication/step.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { findNextIndex } from "../../store/replication/nextIndex.ts";
@@ -84,6 +86,14 @@ export function describeReplica(inspection: Inspection): ReplicaText {
   if (replica === undefined)
     return { title: name, status: "It does not exist at this point of the run.", facts: [], tables: [] };
   const { status, stored, queue } = replica;
+  if (isReplica(address) && isStandIn(cluster, address))
+    return {
+      title: `${name}, stand-in${status ? "" : ", down"}`,
+      status:
+        status && inspection.process !== "paused" ? "It stores only hints." : describeProcess(replica, inspection),
+      facts: [],
+      tables: [tabulateRecords("Hints", ["For", "Content"], queue)],
+    };
   const facts: readonly NamedValue[] = [
     ...(hasLeader(cluster) ? listLogFacts(replica, inspection) : [["items", status?.vectorCount] as const]),
     ["inbox", status && (status.inboxDepth > 0 ? plural(status.inboxDepth, "input") : "empty")],

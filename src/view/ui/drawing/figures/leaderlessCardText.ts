@@ -66,7 +66,11 @@ export function detailedLeaderlessCardText(
       { text: isFull || isDown ? name : "", className: "stage-name" },
       ...(isFull ? [] : [lag]),
       showsHints
-        ? { text: formatCount(hints.count), className: "strong muted small", icons: envelope(hue) }
+        ? {
+            text: model.isStandIn ? hints.receivers : formatCount(hints.count),
+            className: "strong muted small",
+            icons: envelope(hue),
+          }
         : { text: isTerse && !isDown ? "" : staleCount > 0 ? model.state : stateText, className: "muted small" },
       buildLackingSpan(staleCount),
     ],
