@@ -1,12 +1,14 @@
 // Checks a followed item's labels and captions against a replay of its own, which reads the replicas' memory.
 
 import { assertDefined } from "../../src/base/assert.ts";
+import { deepEqual } from "../../src/base/equality.ts";
 import { type Address, isReplica } from "../../src/base/ids.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { countAwaitedReplicas } from "../../src/model/cluster/membership.ts";
 import { getShard } from "../../src/model/cluster/run.ts";
 import type { InFlightMessage } from "../../src/model/cluster/world.ts";
 import { createRun, replay } from "../../src/model/history/replay.ts";
+import { causallyFollows } from "../../src/model/leaderless/conflictResolution.ts";
 import { itemIdOf } from "../../src/model/leaderless/versionStore.ts";
 import { linkKey } from "../../src/model/network/network.ts";
 import { addObserver } from "../../src/model/observers/combineObservers.ts";
@@ -14,7 +16,14 @@ import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
 import { listStrandedWrites } from "../../src/model/observers/writes/strandedWrites.ts";
 import type { FollowedItem } from "../../src/model/protocol/following/followedItem.ts";
-import { compareVersions, type ItemPayload, type Operation, type Version } from "../../src/model/protocol/item.ts";
+import {
+  compareVersions,
+  type ItemPayload,
+  type Operation,
+  type Stamp,
+  type Version,
+} from "../../src/model/protocol/item.ts";
+import type { StoredVersion } from "../../src/model/protocol/leaderless/leaderless.ts";
 import type { Message } from "../../src/model/protocol/network/messages.ts";
 import type { RunInputs, RunMoment } from "../../src/model/protocol/session.ts";
 import { termAt } from "../../src/model/replica/log.ts";
@@ -30,6 +39,10 @@ function parsePrice(text: string): string {
   return text.startsWith("€") ? String(Math.round(Number.parseFloat(text.slice(1)) * 100)) : GONE;
 }
 
+function parseTime(text: string): number {
+  return text.split(":").reduce((sum, part) => 60 * sum + Number(part), 0) * 1e6;
+}
+
 function writtenPrice(operation: Operation): string {
   return priceOf(operation.kind === "put" ? operation.payload : undefined);
 }
@@ -37,11 +50,13 @@ function writtenPrice(operation: Operation): string {
 const VALUE = "(€[\\d.]*\\d(?: v\\d+)?|[Tt]he delete|nothing)";
 const NAMES = "(\\d replicas|[rmc]\\d(?:(?:, | and )[rmc]\\d)*)";
 const ANSWER = "(€.*\\d|nothing|\\d siblings)";
+const TIME = "([\\d:.]*\\d)(?:\\ss)?";
+const WRITE = "([rm]\\d:\\d+)";
 const READ = new RegExp(`^${NAMES} read ${ANSWER} (?:from|through) ${NAMES}`);
 
 /** These sentences state a rule or repeat the user's command, and claim nothing more about the run. */
 const RULES =
-  /^(You |Only the leader|Only a write that was already|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator (compares|passes)|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The write was kept for|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|A client does not wait|A majority is enough|\w+ keeps trying|\w+ answers once|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
+  /^(You |Only the leader|Only a write that was already|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator (compares|passes)|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The write was kept for|Two replicas compared|The leader could not|No confirmation came|Each attempt of a write|The conflict rule|The read found|It has stopped|A client does not wait|A majority is enough|\w+ keeps trying|\w+ answers once|Its disk has changed|The log that will|The cluster went on|They were written|The write is not rolled|It is looking|\w+ is never told)/;
 
 export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const dataset = datasetByName(first.config.workload.dataset);
@@ -56,6 +71,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const answers: { client: Address; by: Address; prices: string[]; isStale: boolean; requestId: number }[] = [];
   const asked = new Map<number, number>();
   const acknowledged: { at: number; price: string; version: Version; requestId: number }[] = [];
+  /** The item's leaderless writes, in the order in which their coordinators sent them out. */
+  const writes: { at: number; price: string; stamp: Stamp; stored: StoredVersion }[] = [];
   const repaired = new Set<Address>();
   const readTargets = new Set<Address>();
   const note = (actor: Address, effects: readonly object[], flight: InFlightMessage | undefined) => {
@@ -77,6 +94,11 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
   addObserver(state, {
     replica: (actor, { effects }, flight) => {
       note(actor, effects, flight);
+      for (const stored of last.sent.flatMap(({ message }) => (message.kind === "store" ? message.versions : []))) {
+        const { stamp } = stored.version;
+        if (stored.id === id && stamp && !writes.some((write) => deepEqual(write.stamp, stamp)))
+          writes.push({ at: state.now, price: priceOf(stored.item?.payload), stamp, stored });
+      }
       const message = flight?.message;
       const isRepair = message?.kind === "heldVersions" || (message?.kind === "store" && message.reason === "repair");
       if (isRepair && effects.some(({ kind }) => kind === "persist")) repaired.add(actor);
@@ -202,6 +224,18 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     const [a, b] = [receipts(later)[0]?.version, receipts(earlier)[0]?.version];
     return isVague(later) || isVague(earlier) || !a || !b || compareVersions(a, b) > 0;
   };
+  type Write = (typeof writes)[number];
+  const listWrites = (value: string) => writes.filter(({ price }) => price === parsePrice(value));
+  const findWrite = (label: string) => {
+    const [who, ordinal] = label.split(":");
+    return assertDefined(
+      writes.filter(({ stamp }) => displayName(stamp.coordinator) === who)[Number(ordinal) - 1],
+      label,
+    );
+  };
+  const hasSeen = (a: Write, b: Write) => causallyFollows(a.stored, b.stored.version);
+  const isShownAs = ({ stamp }: Write, time: string) =>
+    Math.abs(stamp.at - parseTime(time)) <= 0.501 * 10 ** (6 - (time.split(".")[1] ?? "").length);
   const hints = (address: Address) =>
     member(address).disk.leaderlessDisk?.hints.filter(({ stored }) => stored.id === id) ?? [];
   const onDisks = () =>
@@ -276,7 +310,38 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     [`${REPAIR} takes # from @ to @`]: (kind, value, from, to) =>
       sends(from, to, (message) => isOfKind(kind, message) && carries(value)(message)),
     "Read repair has updated @": (names) => all(names, (one) => repaired.has(one)),
-    "Last write wins discards #, whose timestamp is earlier": (value) => lacks(actor(), value) && isLater(it, value),
+    [`Its timestamp is t = ${TIME}(?:, by @'s clock)?`]: (time, who) =>
+      listWrites(it).some((write) => write.stamp.coordinator === last.actor && isShownAs(write, time)) &&
+      (!who || find(who) === last.actor),
+    [`# has the later timestamp: ${TIME}\\s>\\s${TIME}`]: (value, later, earlier) =>
+      parseTime(later) > parseTime(earlier) &&
+      listWrites(value).some((write) => isShownAs(write, later)) &&
+      writes.some((write) => isShownAs(write, earlier)),
+    [`Both have t = ${TIME}, so the higher replica wins`]: (time) =>
+      writes.filter((write) => isShownAs(write, time)).length > 1,
+    "# was written later(?:, but @'s clock was .* (ahead|behind))?": (value, who, direction) =>
+      listWrites(value).some((loser) => writes.some(({ at, stamp }) => at < loser.at && stamp.at >= loser.stamp.at)) &&
+      (!who || Math.sign(member(find(who)).conditions.clockOffset) === (direction === "ahead" ? 1 : -1)),
+    [`Its label ${WRITE} means write (\\d+) through @`]: (label, ordinal, who) =>
+      label === `${who}:${ordinal}` && find(who) === last.actor && findWrite(label).price === parsePrice(it),
+    [`Neither ${WRITE} nor ${WRITE} saw the other, so they are concurrent`]: (a, b) =>
+      a !== b && !hasSeen(findWrite(a), findWrite(b)) && !hasSeen(findWrite(b), findWrite(a)),
+    "No write saw another, so they are concurrent": () => writes.length > 2,
+    [`${WRITE} saw (.*), so it replaces (.*)`]: (label, seen, replaced) => {
+      const seenWrites = seen.split(" and ").flatMap((range) => {
+        const [who, first, end = first] = range.split(/[:–]/);
+        return writes
+          .filter(({ stamp }) => displayName(stamp.coordinator) === who)
+          .slice(Number(first) - 1, Number(end));
+      });
+      const prices = seenWrites.map(({ price }) => price);
+      return (
+        writes.every((write) => seenWrites.includes(write) === hasSeen(findWrite(label), write)) &&
+        (replaced === "them all" || agrees(prices, replaced))
+      );
+    },
+    "@ confirms the write, although it keeps another version": (who) => got(who) && confirms(last.flight?.message),
+    "@ has stored # again": (who, value) => shows(find(who), value) && listWrites(value).length > 1,
     "@ keeps # instead of #": (who, kept, other) => shows(find(who), kept) && lacks(find(who), other),
     "@ now keeps %": (who, text) => agrees(applied(find(who)), text),
     "@ keeps # as a hint for @": (who, value, names) =>
@@ -372,7 +437,6 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "The new leader lacks it": () => everyone().some((one) => member(one).status.role === "leader" && lacks(one, it)),
     "A new leader would lack it": () => everyone().some((one) => lacks(one, it)),
     "No disk has it any more": () => everyone().every((one) => isVague(it) || !shows(one, it)),
-    "# was written earlier, but has a later timestamp": (value) => isLater(value, it),
     "# was acknowledged, but is lost|An acknowledged write is lost": () => isLost(it),
     "# was replaced by #( on every replica)?": (old, value, everywhere) =>
       isLater(value, old) && (!everywhere || everyone().every((one) => shows(one, value))),

@@ -120,7 +120,7 @@ describe("in demonstrations with a known ending", () => {
     const { give, write, read, play, expectAgreement } = await start({ mode: "leaderless" });
     const skew = give({ kind: "clock", replicaId: r2, offset: millis(-1_000), drift: 0 });
     const lost = await expectAgreement(skew, write(1, 149), play(200), write(2, 99), play(200));
-    expect(lost.caption).toContain("€149 was written earlier, but has a later timestamp.");
+    expect(lost.caption).toMatch(/€149 has the later timestamp: .*>.* was written later, but r\d's clock was/);
     const { rows, caption } = await expectAgreement(read(2), play(200));
     expect(rows.at(-1)?.text).toBe("c2 read €149: through r2, stale: missed its own write");
     expect(caption).toContain("so the answer is stale");

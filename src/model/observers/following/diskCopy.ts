@@ -14,6 +14,7 @@ import {
   toVersions,
   type VersionRecord,
 } from "./versionRecords.ts";
+import { trackStamps } from "./writeStamps.ts";
 
 function readSnapshot({ id, records }: ItemTrace, { items }: Snapshot): VersionRecord | undefined {
   const item = items.find((candidate) => candidate.id === id);
@@ -34,8 +35,9 @@ function readLeaderlessDisk(
   const hints = leaderlessDisk.hints
     .filter(({ stored }) => stored.id === id)
     .map(({ to, stored }) => ({ to, version: resolveStored(records, stored).version }));
+  const stamps = trackStamps(trace, storedVersions ?? []);
   return {
-    copy: { applied: toVersions(visibleRecords), logged: [], hints, isStopped: !alive },
+    copy: { applied: toVersions(visibleRecords), logged: [], hints, isStopped: !alive, stamps },
     visibleRecords,
     entries: [],
     siblings,

@@ -10,13 +10,13 @@ import { type FoundWrite, isEntryOf, NO_REQUEST, payloadOf, resolveWrite } from 
 
 /** A copy with the versions, the finished operations and the steps. Anything may happen to the item after them. */
 export function freezeTrace(trace: ItemTrace): ItemTrace {
-  const { id, records, latest, operations, steps, stepCount, step, hasLaterFault } = copyTrace(trace);
+  const { id, records, stamps, latest, operations, steps, stepCount, step, hasLaterFault } = copyTrace(trace);
   for (const [requestId, operationTrace] of operations) {
     const { operation } = operationTrace;
     if (operation.outcome === "pending") operations.delete(requestId);
     else if (operation.kind === "read") operationTrace.operation = { ...operation, isOutdated: true };
   }
-  return { ...createItemTrace(id), records, latest, operations, steps, stepCount, step, hasLaterFault };
+  return { ...createItemTrace(id), records, stamps, latest, operations, steps, stepCount, step, hasLaterFault };
 }
 
 function toInitialWrite({ version, payload }: Item): FoundWrite {

@@ -10,7 +10,9 @@ import type {
   ItemRead,
   ItemStep,
   SentWrite,
+  StampedVersion,
 } from "../../protocol/following/followedItem.ts";
+import type { SeenWrites } from "../../protocol/leaderless/leaderless.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
 import type { StepPosition } from "../../protocol/steps/steps.ts";
 import type { TruthAtRequest } from "../search/staleAnswers.ts";
@@ -56,11 +58,17 @@ export interface TracedMessage {
   readonly needsCommit: boolean;
 }
 
+interface TracedStamp extends Pick<StampedVersion, "version" | "stamp"> {
+  readonly context: readonly SeenWrites[];
+  origin?: NonNullable<StampedVersion["origin"]>;
+}
+
 export interface ItemTrace {
   readonly id: string;
   /** Background requests that are traced as if the user had sent them. So is every later write of the item. */
   readonly chosenRequests?: readonly RequestId[];
   readonly records: VersionRecord[];
+  readonly stamps: TracedStamp[];
   latest: FollowedItem["latest"];
   readonly replicas: Map<ReplicaId, ReplicaTrace>;
   readonly operations: Map<RequestId, OperationTrace>;
@@ -84,6 +92,7 @@ export function createItemTrace(id: string): ItemTrace {
   return {
     id,
     records: [],
+    stamps: [],
     latest: undefined,
     replicas: new Map(),
     operations: new Map(),

@@ -5,7 +5,7 @@
 
 import { deepEqual } from "../../../base/equality.ts";
 import { type Address, type ClientId, type LogIndex, type ReplicaId, slotOf } from "../../../base/ids.ts";
-import { addTime, type Micros, NEVER, ZERO } from "../../../base/units.ts";
+import { addTime, type Micros, micros, NEVER, ZERO } from "../../../base/units.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import type { ClientRecord, InFlightMessage, LostMessage, ReplicaRecord } from "../../cluster/world.ts";
@@ -18,6 +18,7 @@ import type { ItemSteps, ItemStepsQuestion } from "../../protocol/following/item
 import type { Snapshot } from "../../protocol/replication/log.ts";
 import type { StepRecord } from "../../protocol/replication/replicaWork.ts";
 import { NEXT_STEP_HORIZON } from "../../protocol/steps/steps.ts";
+import { localClock } from "../../replica/state.ts";
 import { addObserver } from "../combineObservers.ts";
 import { monitorOf } from "../monitor.ts";
 import { listFlights } from "../search/readSources.ts";
@@ -243,6 +244,8 @@ export class ItemTracer {
     // A write counts as at risk for as long as a leader serves it.
     const hasResigned = events.some((event) => event.kind === "steppedDown" && event.was === "leader");
     this.#lostRecord = hasResigned ? diskBefore.visibleRecords.find(({ loss }) => loss === "lost") : undefined;
+    const [at, lastStamp] = [this.#state.now, trace.stamps.at(-1)];
+    const origin = { at, clockAhead: micros(localClock(member, at) - at) };
     this.#begin(replicaId, flight, (flights) => {
       const diskAfter = mayChange ? this.#readDisk(member, lastApplied) : diskBefore;
       replica.disk = diskAfter;
@@ -253,6 +256,8 @@ export class ItemTracer {
             !diskBefore.entries.some((entry) => entry.record === record),
         );
       const sentEvents = this.#trackSending(flights);
+      const newStamp = trace.stamps.at(-1);
+      if (newStamp !== lastStamp && newStamp?.stamp.coordinator === replicaId) newStamp.origin = origin;
       const newEvents = [received ?? [], sentEvents].flat().filter(({ isFirstOfKind }) => isFirstOfKind);
       const hasChanged = !deepEqual(diskBefore.copy, diskAfter.copy);
       const isRoutine = newEvents.length === 0 && !hasChanged && !(hasBecomeLeader && this.#isUnfinished());

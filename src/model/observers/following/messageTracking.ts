@@ -9,6 +9,7 @@ import { isStandIn } from "../../protocol/leaderless/standIns.ts";
 import { type ItemTrace, setBounded, type TracedMessage } from "./itemTrace.ts";
 import { explainMessage, findReplicaTrace } from "./messageRoles.ts";
 import { toVersions } from "./versionRecords.ts";
+import { trackStamps } from "./writeStamps.ts";
 
 const MAX_LOST_MESSAGES = 32;
 
@@ -49,10 +50,11 @@ export function trackSending(
   const obstacle = findObstacle(cluster, flight);
   const request = "requestId" in flight.message && { requestId: flight.message.requestId };
   const home = flight.message.kind === "store" && flight.message.hintFor && { hintFor: flight.message.hintFor };
+  const store = flight.message.kind === "store" && { stamps: trackStamps(trace, flight.message.versions) };
   const isSuperseded =
     flight.message.kind === "stored" &&
     !(isReplica(from) && isStandIn(cluster.config.cluster, from)) &&
-    !records.some((record) => findReplicaTrace(trace, from)?.disk.siblings.includes(record));
+    !records.slice(0, 1).some((record) => findReplicaTrace(trace, from)?.disk.siblings.includes(record));
   const message = {
     messageId: id,
     from,
@@ -63,6 +65,7 @@ export function trackSending(
     isSuperseded,
     ...request,
     ...home,
+    ...store,
   };
   const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, records[0]?.version.number, topic].join();
   const previousProgress = trace.progress.get(key);

@@ -43,8 +43,11 @@ const WITH_LEADER: readonly DisplayVariant[] = [
   },
 ];
 
-/** Without a log, a second version is rare, and the label says more than the row of recent items. */
-const LEADERLESS: readonly DisplayVariant[] = WITH_LEADER.map((variant) => ({
+/** Two siblings fit, each with what it saw. */
+const WIDE_VARIANT = { ...TERSE_VARIANT, copySpace: { ...SMALL_COPY, width: 156 }, minScale: 0.5, score: 0.9 };
+
+/** Without a log, the label says more than the row of recent items. */
+const LEADERLESS: readonly DisplayVariant[] = WITH_LEADER.toSpliced(3, 0, WIDE_VARIANT).map((variant) => ({
   ...variant,
   hidesLog: true,
   backlogLines: 0,

@@ -1,6 +1,7 @@
 /** Says what a replica holds of the followed item, on the stage and in its accessible name. */
-import type { ItemVersion, ReplicaCopy } from "../../../model/protocol/following/followedItem.ts";
+import type { FollowedItem, ItemVersion, ReplicaCopy } from "../../../model/protocol/following/followedItem.ts";
 import { displayName } from "../../names/shownNames.ts";
+import { describeStamp, findStamp } from "./stampText.ts";
 import { formatVersion, nameVersion } from "./versionText.ts";
 
 /** The words under a replica's applied versions, and under its newest unapplied one. */
@@ -18,7 +19,7 @@ export function listCopyNotes({ applied, logged, hints, isStale, isStopped, isSt
   const [hint] = hints;
   const notes = [
     isStale && "stale",
-    applied.length > 1 && `${applied.length} siblings`,
+    applied.length > MAX_DRAWN_SIBLINGS && `${applied.length} siblings`,
     isStopped && applied.length > 0 && "on its disk",
     hint !== undefined && (hints.length === 1 ? `hint for ${displayName(hint.to)}` : `${hints.length} hints`),
   ];
@@ -40,9 +41,16 @@ function describeApplied(versions: readonly ItemVersion[]): string {
 }
 
 /** For example "has €199, stale, €149 in its log". Unlike the stage, this names every version. */
-export function describeCopy({ applied, logged, hints, isStale, isStopped }: ReplicaCopy): string {
+export function describeCopy(copy: ReplicaCopy, item?: FollowedItem): string {
+  const { applied, logged, hints, isStale, isStopped } = copy;
+  const stampTexts = applied.flatMap((version) => {
+    const stamped = findStamp(item, version, copy);
+    const subject = applied.length > 1 ? `${nameVersion(version)} is ` : "";
+    return item && stamped ? subject + describeStamp(item, stamped) : [];
+  });
   const parts = [
     describeApplied(applied) + (isStopped && applied.length > 0 ? " on its disk" : ""),
+    ...stampTexts,
     isStale && "stale",
     logged.length > 0 && `${joinVersions(logged)} in its log`,
     ...hints.map(({ to, version }) => `keeps ${nameVersion(version)} as a hint for ${displayName(to)}`),

@@ -19,7 +19,9 @@ import {
   nameReplicas,
 } from "./captionPhrases.ts";
 import { describeObstacles, describeRefusal } from "./clientCaptions.ts";
+import { explainStamp, explainSurvivors } from "./conflictReasons.ts";
 import { describeAwaitedCopies, describeFault, describeLag, describePolicyWait } from "./delayReasons.ts";
+import { findStamp, findStamps } from "./stampText.ts";
 import { isStandInAddress, narrateStandInStep } from "./standInCaptions.ts";
 import { narrateWrite } from "./statusCaptions.ts";
 import { formatAnswer, nameVersion } from "./versionText.ts";
@@ -31,6 +33,9 @@ interface Scene extends ReplicaStep {
   /** The versions that a read returns only since this step, and those that the replica did not hold at all. */
   readonly applied: ReplicaStep["rolledBack"];
   readonly stored: ReplicaStep["rolledBack"];
+  /** Why the versions that met in this step stay or go, and the stamp of a write that the step sends out. */
+  readonly verdict: readonly string[];
+  readonly stampText: string | undefined;
   readonly listSent: (role: MessageRole) => readonly ItemMessage[];
 }
 
@@ -83,6 +88,7 @@ const narrateAcknowledgement: Narrator = (scene) => {
     return createCaption(
       `${name} stores ${value} and acknowledges it at once.`,
       "It waits for no other replica.",
+      scene.stampText,
       ...describeObstacles(sent),
       replicationMessages.length > 0 && "The copies are only now leaving.",
     );
@@ -90,6 +96,8 @@ const narrateAcknowledgement: Narrator = (scene) => {
     !isLeaderless && includesVersion(applied, reply.versions[0])
       ? `${name} commits ${value} and acknowledges it.`
       : `${name} acknowledges ${value} to ${displayName(reply.to)}.`,
+    ...(replicationMessages.length > 0 ? scene.verdict : []),
+    received?.isSuperseded && `${displayName(received.from)} confirms the write, although it keeps another version.`,
     received?.role === "stored"
       ? `With ${displayName(received.from)}'s reply, the write has enough copies.`
       : describeQuorum(scene.context, scene.replicaId)?.replace(" needs", " now needs"),
@@ -100,7 +108,8 @@ const narrateAcknowledgement: Narrator = (scene) => {
   );
 };
 
-const narrateFirstStore: Narrator = ({ context, name, replicaId, isLeader, stored, received, listSent }) => {
+const narrateFirstStore: Narrator = (scene) => {
+  const { context, name, replicaId, isLeader, stored, received, listSent } = scene;
   const replicationMessages = listSent("copy");
   if (stored.length === 0 || !(isLeader || replicationMessages.length > 0 || received?.role === "write"))
     return undefined;
@@ -109,6 +118,8 @@ const narrateFirstStore: Narrator = ({ context, name, replicaId, isLeader, store
     replicationMessages.length === 0
       ? `${actionText}.`
       : `${actionText} and sends it to ${nameReceivers(replicationMessages)}.`,
+    scene.stampText,
+    ...(context.item.isLastWriteWins ? [] : scene.verdict),
     describeQuorum(context, replicaId),
     ...describeObstacles(replicationMessages),
     ...replicationMessages.map(({ to }) => !isLeader && describeLag(context, to)),
@@ -116,28 +127,23 @@ const narrateFirstStore: Narrator = ({ context, name, replicaId, isLeader, store
 };
 
 const narrateLeaderlessWrite: Narrator = (scene) => {
-  const { context, name, isLeaderless, applied, before, after, received, listSent } = scene;
+  const { context, name, isLeaderless, applied, verdict, after, received, listSent } = scene;
   if (!isLeaderless || applied.length === 0) return undefined;
   const value = nameNewest(applied);
   if (after.applied.length > 1)
-    return createCaption(
-      `${name} now keeps ${formatAnswer(after.applied)}.`,
-      "The writes did not know of each other, so they stay as siblings.",
-    );
-  const [previousVersion] = before.applied;
-  const isConflict =
-    leaderlessConfigOf(context.health.config).conflictRule === "lastWrite" &&
-    (includesVersion(context.item.conflict, previousVersion) ||
-      findWrite(context.item, previousVersion)?.wasConcurrent);
-  const loser = isConflict && `Last write wins discards ${nameNewest(before.applied)}, whose timestamp is earlier.`;
+    return createCaption(`${name} now keeps ${formatAnswer(after.applied)}.`, ...verdict, "They are kept as siblings.");
   const repair = received && REPAIRS[received.role === "answer" ? "repair" : received.role];
   const endings = [describeLag(context, scene.replicaId), describeEnding(scene)];
   if (repair !== undefined)
-    return createCaption(`${repair.name} gives ${name} ${value}.`, loser || repair.reason, ...endings);
+    return createCaption(
+      `${repair.name} gives ${name} ${value}.`,
+      ...(verdict.length > 0 ? verdict : [repair.reason]),
+      ...endings,
+    );
   const replies = listSent("stored");
   return createCaption(
     `${name} has stored ${value}${replies.length > 0 ? `, and tells ${nameReceivers(replies)}` : ""}.`,
-    loser || "Without a leader there is no commit, so the write is visible at once.",
+    ...(verdict.length > 0 ? verdict : ["Without a leader there is no commit, so the write is visible at once."]),
     ...endings,
   );
 };
@@ -234,7 +240,8 @@ const narrateReading: Narrator = ({ context, name, replicaId, received, after, l
   );
 };
 
-const narrateSending: Narrator = ({ context, name, replicaId, received, sent, after, isLeaderless, listSent }) => {
+const narrateSending: Narrator = (scene) => {
+  const { context, name, replicaId, received, sent, after, isLeaderless, listSent } = scene;
   const [first] = sent;
   if (first === undefined) return undefined;
   const sameRoleMessages = listSent(first.role);
@@ -247,6 +254,8 @@ const narrateSending: Narrator = ({ context, name, replicaId, received, sent, af
     case "copy":
       return createCaption(
         `${name} sends ${value} to ${receivers}.`,
+        scene.stampText,
+        ...scene.verdict,
         ...obstacles,
         isLeaderless
           ? "A coordinator passes each write on to the other replicas."
@@ -341,9 +350,14 @@ function narrateArrival(scene: Scene): Story {
   if (isLeaderless && !hasVersion && (sent.length > 0 || isAccepted))
     return createCaption(
       `${name} keeps ${nameNewest(after.applied)} instead of ${value}.`,
-      leaderlessConfigOf(context.health.config).conflictRule === "lastWrite"
-        ? "Under last write wins, the later timestamp stays."
-        : "The conflict rule prefers the version that it has.",
+      ...scene.verdict,
+      scene.verdict.length === 0 && "The conflict rule prefers the version that it has.",
+    );
+  if (findStamp(context.item, versions[0], before) !== findStamp(context.item, versions[0], after))
+    return createCaption(
+      `${name} has stored ${value} again.`,
+      "Each attempt of a write has its own label.",
+      ...scene.verdict,
     );
   return createCaption(`The message from ${from} changes nothing on ${name}.`, explainNoChange(scene, received));
 }
@@ -365,7 +379,11 @@ const NARRATORS: readonly Narrator[] = [
 ];
 
 export function narrateReplicaStep(context: CaptionContext, step: ReplicaStep): Story {
-  const { before, after, sent, replicaId } = step;
+  const { before, after, received, sent, replicaId } = step;
+  const { item } = context;
+  const copy = sent.find(({ role }) => role === "copy");
+  const rivals = [before, received, copy].flatMap((holder) => findStamps(item, holder?.stamps));
+  const ownStamp = findStamps(item, copy?.stamps).findLast(({ stamp }) => stamp.coordinator === replicaId);
   const previousVersions = [...before.applied, ...before.logged];
   const scene: Scene = {
     ...step,
@@ -376,6 +394,8 @@ export function narrateReplicaStep(context: CaptionContext, step: ReplicaStep): 
     stored: [...after.logged.toReversed(), ...after.applied].filter(
       (version) => !includesVersion(previousVersions, version),
     ),
+    verdict: explainSurvivors(item, findStamps(item, after.stamps), rivals),
+    stampText: ownStamp && explainStamp(item, ownStamp),
     listSent: (role) => sent.filter((message) => message.role === role),
   };
   for (const narrate of NARRATORS) {

@@ -1,8 +1,13 @@
 /** The short labels of an item's versions and messages. */
-
-import type { ItemMessage, ItemVersion, MessageRole } from "../../../model/protocol/following/followedItem.ts";
+import type {
+  FollowedItem,
+  ItemMessage,
+  ItemVersion,
+  MessageRole,
+} from "../../../model/protocol/following/followedItem.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { formatShortPrice } from "../../store/format.ts";
+import { findStamp, listStampParts } from "./stampText.ts";
 
 /** "€149", "€149 v3" if the price alone is ambiguous, "v3" for an item without a price, or "deleted". */
 export function formatVersion({ number, payload, repeatsPrice }: ItemVersion): string {
@@ -45,11 +50,15 @@ const MESSAGE_LABELS: Readonly<Record<Exclude<MessageRole, "answer">, (value: st
   refused: () => "refused",
 };
 
-export function formatMessageLabel({ role, versions, isSuperseded, hintFor }: ItemMessage): string {
+/** With `item`, a version between leaderless replicas has its timestamp or its write's id. */
+export function formatMessageLabel(message: ItemMessage, item?: FollowedItem): string {
+  const { role, versions, isSuperseded, hintFor } = message;
   if (isSuperseded) return "✓ received";
   if (role === "answer") return formatAnswer(versions);
   const [newest] = versions;
   const value = newest && (newest.payload === undefined ? "delete" : formatVersion(newest));
+  const [stampText] = listStampParts(item, findStamp(item, newest, message));
   const label = MESSAGE_LABELS[role](value ?? "").trim();
-  return hintFor === undefined ? label : `${label} for ${displayName(hintFor)}`;
+  if (hintFor !== undefined) return `${label} for ${displayName(hintFor)}`;
+  return stampText === undefined ? label : `${label}, ${stampText}`;
 }

@@ -98,10 +98,10 @@ export const CLIENT_MESSAGES: MessageKinds<
   clientReply: {
     name: () => "Reply",
     label: ({ answer }) => (answer === "acknowledged" ? "✓ ack" : ANSWERS[answer][0]),
-    fields: ({ requestId, answer }, { client, position, leader, payload }) => [
+    fields: ({ requestId, answer }, { client, position, leader, payload, item }) => [
       ["request", partsOfRequest(requestId).count, client?.awaited.includes(requestId) ? "waiting" : "not waiting"],
       ["result", ANSWERS[answer][0]],
-      ["version", formatPosition(position)],
+      ["version", formatPosition(position, item)],
       ["items", payload?.total],
       ["leader", leader && formatMembers(leader), leader && formatMembers(client?.believedLeader)],
     ],

@@ -17,14 +17,14 @@ const READ_REPAIRS: Readonly<Record<ReadRepair, string>> = {
   blocking: "A read repairs stale replicas before it answers.",
 };
 
-function compareFirstItem({ payload, replica }: MessageContext): readonly Field[] {
+function compareFirstItem({ payload, replica, item }: MessageContext): readonly Field[] {
   const first = payload?.records[0];
   if (first === undefined) return [];
   const ownRecord = replica?.ownVersion;
   const ownValueText = ownRecord?.payload ? formatRecord(ownRecord) : ownRecord ? "deleted" : "absent";
   return [
     [payload?.total === 1 ? "item" : "first item", formatRecord(first), ownValueText],
-    ["version", formatPosition(first.version), formatPosition(ownRecord?.version)],
+    ["version", formatPosition(first.version, item), formatPosition(ownRecord?.version, item)],
   ];
 }
 

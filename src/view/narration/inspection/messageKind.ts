@@ -1,5 +1,6 @@
 /** The type of the table of messages. */
 import type { Address } from "../../../base/ids.ts";
+import type { FollowedItem } from "../../../model/protocol/following/followedItem.ts";
 import type { Inspection, MessageContents } from "../../../model/protocol/inspection/inspection.ts";
 import type { MessageSummary } from "../../../model/protocol/network/messageSummary.ts";
 import type { Message } from "../../../model/protocol/network/messages.ts";
@@ -10,6 +11,7 @@ export type Field = readonly [name: string, inMessage: Cell, atReceiver?: Cell];
 
 export interface MessageContext extends Inspection, MessageContents {
   readonly from: Address;
+  readonly item: FollowedItem | undefined;
 }
 
 export type SummaryOf<Kind extends Message["kind"]> = MessageSummary & { readonly kind: Kind };

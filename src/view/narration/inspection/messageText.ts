@@ -3,6 +3,7 @@ import { capitalize } from "../../../base/formatText.ts";
 import { formatDuration } from "../../../base/formatTime.ts";
 import { isReplica } from "../../../base/ids.ts";
 import { micros, timeBetween } from "../../../base/units.ts";
+import type { FollowedItem } from "../../../model/protocol/following/followedItem.ts";
 import type { Inspection, MessageIdentity } from "../../../model/protocol/inspection/inspection.ts";
 import type { MessageSummary } from "../../../model/protocol/network/messageSummary.ts";
 import type { Message } from "../../../model/protocol/network/messages.ts";
@@ -69,7 +70,7 @@ function describeKind<Kind extends Message["kind"]>(
   context: MessageContext,
 ): Omit<MessageText, "status"> {
   const { name, fields, rule, recordTable } = MESSAGE_KINDS[kind];
-  const { address, process, payload } = context;
+  const { address, process, payload, item } = context;
   const rows = fields(summary, context).filter(
     ([, sentValue, ownValue]) => sentValue !== undefined || ownValue !== undefined,
   );
@@ -79,14 +80,15 @@ function describeKind<Kind extends Message["kind"]>(
     title: name(summary),
     fields: { title: "Fields", columns, rows },
     rule: [describeReceiver(context), ...rule(summary, context)].filter(Boolean).join(" "),
-    recordTable: recordTable && payload?.total ? tabulateRecords(...recordTable, payload) : undefined,
+    recordTable: recordTable && payload?.total ? tabulateRecords(...recordTable, payload, item) : undefined,
   };
 }
 
-export function describeMessage(identity: MessageIdentity, inspection: Inspection): MessageText {
+export function describeMessage(identity: MessageIdentity, inspection: Inspection, item?: FollowedItem): MessageText {
   const { from, to } = identity;
   const { message } = inspection;
-  const text = message && describeKind(message.summary.kind, message.summary, { ...inspection, ...message, from });
+  const text =
+    message && describeKind(message.summary.kind, message.summary, { ...inspection, ...message, from, item });
   return {
     ...text,
     title: `${text?.title ?? "A message"}, from ${formatAddress(from)} to ${formatAddress(to)}`,

@@ -1,11 +1,14 @@
 /** The inspector's tables, and the values in them. */
 import { formatCount } from "../../../base/formatText.ts";
+import { formatClock } from "../../../base/formatTime.ts";
 import type { Address } from "../../../base/ids.ts";
 import { type Micros, toSeconds } from "../../../base/units.ts";
+import type { FollowedItem } from "../../../model/protocol/following/followedItem.ts";
 import type { DataRecord, RecordList } from "../../../model/protocol/inspection/inspection.ts";
 import { isInitialVersion, type Version } from "../../../model/protocol/item.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { formatShortPrice, truncateName } from "../../store/format.ts";
+import { findStamps, listStampParts } from "../following/stampText.ts";
 
 /** Keeps a log entry on one line. */
 const MAX_NAME_LENGTH = 24;
@@ -27,10 +30,14 @@ export function formatMembers(...addresses: readonly (Address | undefined)[]): s
   return addresses.flatMap((address) => (address === undefined ? [] : displayName(address))).join(", ") || "none";
 }
 
-export function formatPosition(version: Version | undefined): string | undefined {
+/** Only the writes of the followed `item` are numbered, so any other write shows its timestamp. */
+export function formatPosition(version: Version | undefined, item?: FollowedItem): string | undefined {
   if (version === undefined) return undefined;
   const { stamp, logIndex, term } = version;
-  if (stamp !== undefined) return `${formatInstant(stamp.at)} by ${displayName(stamp.coordinator)}`;
+  if (stamp !== undefined) {
+    const [label = `t = ${formatClock(stamp.at)}`, seen] = listStampParts(item, findStamps(item, [stamp])[0]);
+    return seen ? `${label}, ${seen}` : `${label} by ${displayName(stamp.coordinator)}`;
+  }
   if (logIndex < 0) return "empty disk";
   return isInitialVersion(version) ? "initial data" : `${logIndex} (term ${term})`;
 }
@@ -47,20 +54,25 @@ export function formatRecord({ kind, id = "", payload, voters = [] }: DataRecord
 const RECORD_COLUMNS = {
   Index: ({ version }) => version?.logIndex,
   Term: ({ version }) => version?.term,
-  Version: ({ version }) => formatPosition(version) ?? "none",
+  Version: ({ version }, item) => formatPosition(version, item) ?? "none",
   For: ({ recipient }) => formatMembers(recipient),
   Content: formatRecord,
-} satisfies Record<string, (record: DataRecord) => Cell>;
+} satisfies Record<string, (record: DataRecord, item: FollowedItem | undefined) => Cell>;
 
 export type RecordColumns = readonly (keyof typeof RECORD_COLUMNS)[];
 
 export const ENTRY_COLUMNS: RecordColumns = ["Index", "Term", "Content"];
 export const VERSION_COLUMNS: RecordColumns = ["Version", "Content"];
 
-export function tabulateRecords(name: string, columns: RecordColumns, { records, total }: RecordList): TextTable {
+export function tabulateRecords(
+  name: string,
+  columns: RecordColumns,
+  { records, total }: RecordList,
+  item?: FollowedItem,
+): TextTable {
   return {
     title: records.length < total ? `${name} (${records.length} of ${formatCount(total)})` : name,
     columns,
-    rows: records.map((record) => columns.map((column) => RECORD_COLUMNS[column](record))),
+    rows: records.map((record) => columns.map((column) => RECORD_COLUMNS[column](record, item))),
   };
 }

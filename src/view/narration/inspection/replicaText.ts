@@ -4,6 +4,7 @@ import { formatDuration } from "../../../base/formatTime.ts";
 import { isReplica } from "../../../base/ids.ts";
 import { type Micros, NEVER, timeBetween } from "../../../base/units.ts";
 import { electsLeader, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import type { FollowedItem } from "../../../model/protocol/following/followedItem.ts";
 import type { InspectedReplica, Inspection } from "../../../model/protocol/inspection/inspection.ts";
 import { isStandIn } from "../../../model/protocol/leaderless/standIns.ts";
 import type { ReplicaStatus, Role } from "../../../model/protocol/replication/step.ts";
@@ -80,7 +81,7 @@ function listLogTables({ status, stored, queue }: InspectedReplica): readonly Te
   return [{ title: "Followers", columns: ["Replica", "nextIndex", "matchIndex"], rows }, log];
 }
 
-export function describeReplica(inspection: Inspection): ReplicaText {
+export function describeReplica(inspection: Inspection, item?: FollowedItem): ReplicaText {
   const { replica, address, cluster } = inspection;
   const name = displayName(address);
   if (replica === undefined)
@@ -106,7 +107,7 @@ export function describeReplica(inspection: Inspection): ReplicaText {
     tables: hasLeader(cluster)
       ? listLogTables(replica)
       : [
-          tabulateRecords("Newest writes", VERSION_COLUMNS, stored),
+          tabulateRecords("Newest writes", VERSION_COLUMNS, stored, item),
           tabulateRecords("Hints", ["For", "Content"], queue),
         ],
   };

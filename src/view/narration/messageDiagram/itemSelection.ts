@@ -16,7 +16,9 @@ import type { DiagramMark } from "../../layout/messageDiagram/diagramContent.ts"
 import { displayName } from "../../names/shownNames.ts";
 import { describeEvent, type NarrationContext } from "../events/eventText.ts";
 import { includesVersion, listWrites, narrateRead } from "../following/captionPhrases.ts";
+import { explainSurvivors, supersedes } from "../following/conflictReasons.ts";
 import { describeCopy } from "../following/copyText.ts";
+import { findStamp, findStamps, listStampParts } from "../following/stampText.ts";
 import { formatAnswer, formatMessageLabel, formatVersion, nameVersion } from "../following/versionText.ts";
 import type { DiagramSource, SelectedMessage, SelectedStep } from "./assembleDiagram.ts";
 import { OUTCOME_MARKS, REJECTIONS } from "./outcomeMarks.ts";
@@ -25,8 +27,8 @@ type Copy = RecordedItemStep["copies"][number];
 
 const NO_COPY: HeldCopy = { applied: [], logged: [], hints: [], isStopped: false };
 
-function labelMessage(message: ItemMessage): string {
-  const label = formatMessageLabel(message).replace("✓ ", "");
+function labelMessage(message: ItemMessage, item: FollowedItem | undefined): string {
+  const label = formatMessageLabel(message, item).replace("✓ ", "");
   if (message.role === "acknowledged") return "ok";
   return message.role === "write" && label !== "delete" ? `write ${label}` : label;
 }
@@ -40,14 +42,21 @@ function listHeld({ applied, logged }: HeldCopy): readonly ItemVersion[] {
 }
 
 /** The boxes for whatever differs between two copies. Without `before`, the boxes show the whole copy. */
-function markCopy({ replicaId: address, applied, logged }: Copy, before?: HeldCopy): readonly DiagramMark[] {
+function markCopy(copy: Copy, item: FollowedItem | undefined, before?: HeldCopy): readonly DiagramMark[] {
+  const { replicaId: address, applied, logged, stamps } = copy;
   const newestLogged = logged.at(-1);
-  const [newest] = applied;
-  const text = newest !== undefined && applied.length === 1 ? formatVersion(newest) : formatAnswer(applied);
+  const appliedMarks = (applied.length > 0 ? applied : [undefined]).map((version): DiagramMark => {
+    // What a write saw is drawn once, at its coordinator, so that the arrows have room.
+    const stamped = findStamp(item, version, copy);
+    const parts = listStampParts(item, stamped).slice(0, stamped?.stamp.coordinator === address ? 2 : 1);
+    const note = parts.join(", ") || undefined;
+    return { address, text: version ? formatVersion(version) : "nothing", tone: "plain", note };
+  });
   const hasLogChanged = !deepEqual(before?.logged.at(-1), newestLogged);
-  const showsApplied = !deepEqual(before?.applied, applied) || (hasLogChanged && newestLogged === undefined);
+  const showsApplied =
+    !deepEqual([before?.applied, before?.stamps], [applied, stamps]) || (hasLogChanged && newestLogged === undefined);
   const marks: readonly (DiagramMark | false)[] = [
-    showsApplied && { address, text, tone: "plain" },
+    ...(showsApplied ? appliedMarks : []),
     hasLogChanged &&
       newestLogged !== undefined && { address, text: formatVersion(newestLogged), tone: "logged", note: "in its log" },
   ];
@@ -80,15 +89,18 @@ function noteReplicaStep(step: ReplicaStep): string | undefined {
   return isQueued && received !== undefined && sent.length === 0 ? "queued" : undefined;
 }
 
-/** `lostVersions` are the writes that the model has judged lost. A write is marked when its last copy goes. */
+/** A write that the model has judged lost is marked when its last copy goes. */
 function describeStep(
   { id, at, step, status, copies }: RecordedItemStep,
   copiesBefore: readonly Copy[],
-  lostVersions: readonly ItemVersion[],
+  item: FollowedItem | undefined,
   context: NarrationContext,
 ): SelectedStep {
   const actor = step.kind === "fault" ? undefined : step.kind === "client" ? step.operation.clientId : step.replicaId;
   if (step.kind === "client") return { id, at, actor, status, ...describeClientStep(step) };
+  const lostVersions = (item ? listWrites(item) : [])
+    .filter(({ fate }) => fate === "lost")
+    .map(({ version }) => version);
   const heldVersions = copies.flatMap(listHeld);
   const sentences: string[] = [];
   const marks = copies
@@ -96,7 +108,7 @@ function describeStep(
     .flatMap((copy): readonly DiagramMark[] => {
       const drawn = copiesBefore.find(({ replicaId }) => replicaId === copy.replicaId);
       const before = drawn ?? (step.kind === "replica" ? step.before : undefined);
-      const [mark, ...otherMarks] = markCopy(copy, before);
+      const [mark, ...otherMarks] = markCopy(copy, item, before);
       if (mark === undefined) return [];
       const name = displayName(copy.replicaId);
       const gone = listHeld(before ?? NO_COPY).filter((version) => !includesVersion(heldVersions, version));
@@ -106,7 +118,7 @@ function describeStep(
         !rolledBack && heldVersions.some((held) => held.number > number);
       const lost = gone.find((version) => includesVersion(lostVersions, version) && !isReplaced(version));
       if (rolledBack !== undefined) sentences.push(`${name} rolls back ${nameVersion(rolledBack)}.`);
-      sentences.push(`Now on ${name}: ${describeCopy({ ...copy, isStale: false }).replace(/^has /, "")}.`);
+      sentences.push(`Now on ${name}: ${describeCopy({ ...copy, isStale: false }, item).replace(/^has /, "")}.`);
       if (lost !== undefined) {
         sentences.push(`The acknowledged ${nameWrite(lost)} is lost.`);
         return [{ ...mark, tone: "lost", note: `${nameVersion(lost)} is lost` }, ...otherMarks];
@@ -129,10 +141,21 @@ function describeStep(
   else if (note === "queued") sentences.push("The message has to wait in its queue.");
   else if (note !== undefined) sentences.push(`${name} ${note}.`);
   else if (step.after.hints.length < step.before.hints.length) sentences.push(`${name} deletes a hint.`);
+  const held = findStamps(item, step.after.stamps);
+  const offered = [step.received, ...step.sent].flatMap((message) => findStamps(item, message?.stamps));
+  const discarded = offered.findLast((rival) => item && held.some((kept) => supersedes(item, kept, rival)));
+  if (discarded && !step.isQueued)
+    marks.push({ address: step.replicaId, text: formatVersion(discarded.version), tone: "warning", note: "discarded" });
+  if (item && marks.length > 0)
+    sentences.push(...explainSurvivors(item, held, [...findStamps(item, step.before.stamps), ...offered]));
   return { id, at, actor, status, marks, note, sentences };
 }
 
-function selectMessages({ steps, messages }: ItemSteps, now: Micros): readonly SelectedMessage[] {
+function selectMessages(
+  { steps, messages }: ItemSteps,
+  item: FollowedItem | undefined,
+  now: Micros,
+): readonly SelectedMessage[] {
   const [sentIn, receivedIn] = [new Map<number, number>(), new Map<number, number>()];
   for (const { id, step } of steps) {
     if (step.kind === "fault") continue;
@@ -147,7 +170,7 @@ function selectMessages({ steps, messages }: ItemSteps, now: Micros): readonly S
       (reply) => reply.sentAt < arrivesAt && includesVersion(versions, reply.message.versions[0]),
     );
     return {
-      ...{ id, from, to, term, label: labelMessage(message) },
+      ...{ id, from, to, term, label: labelMessage(message, item) },
       start: { at: sentAt, event: sentIn.get(id) },
       end: { at: isLost ? lostAt : arrivesAt, event: receivedIn.get(id) },
       fate: isLost ? "lost" : hasArrived && arrivesAt <= now ? "arrived" : "inFlight",
@@ -165,9 +188,6 @@ export function selectItemSteps(
   const { steps, hasLater } = itemSteps;
   const [first] = steps;
   if (first === undefined) return undefined;
-  const lostVersions = (item ? listWrites(item) : [])
-    .filter(({ fate }) => fate === "lost")
-    .map(({ version }) => version);
   const now = hasLater ? (steps.at(-1) ?? first).at : itemSteps.now;
   const initialCopies = first.copies.map((copy) =>
     first.step.kind === "replica" && first.step.replicaId === copy.replicaId ? { ...copy, ...first.step.before } : copy,
@@ -175,15 +195,15 @@ export function selectItemSteps(
   // The other traffic may change a copy between two steps. The change is then drawn at that replica's next step.
   const drawnCopies = new Map(initialCopies.map((copy) => [copy.replicaId, copy]));
   return {
-    initial: { at: first.at, status: first.status, marks: initialCopies.flatMap((copy) => markCopy(copy)) },
+    initial: { at: first.at, status: first.status, marks: initialCopies.flatMap((copy) => markCopy(copy, item)) },
     steps: steps.map((recorded) => {
-      const step = describeStep(recorded, [...drawnCopies.values()], lostVersions, context);
+      const step = describeStep(recorded, [...drawnCopies.values()], item, context);
       for (const copy of recorded.copies)
         if (step.actor === undefined || step.actor === copy.replicaId) drawnCopies.set(copy.replicaId, copy);
       return step;
     }),
     finalStatus: hasLater ? undefined : itemSteps.status,
-    messages: selectMessages(itemSteps, now),
+    messages: selectMessages(itemSteps, item, now),
     now,
   };
 }

@@ -125,14 +125,14 @@ describe("the captions of a followed write", () => {
     `);
     await walk.press("Heal the network");
     const captions = await walk.stepUntil();
-    expect(captions.filter((caption) => /wins/.test(caption))).toMatchInlineSnapshot(`
+    expect(captions.filter((caption) => /timestamp/.test(caption))).toMatchInlineSnapshot(`
       [
-        "A hint gives r2 €99. Last write wins discards €10, whose timestamp is earlier.",
-        "A hint gives r1 €99. Last write wins discards €10, whose timestamp is earlier. Every replica has it now.",
-        "r3 keeps €99 instead of €10. Under last write wins, the later timestamp stays.",
-        "r4 keeps €99 instead of €10. Under last write wins, the later timestamp stays.",
-        "r5 keeps €99 instead of €10. Under last write wins, the later timestamp stays.",
-        "€10 was replaced by €99 on every replica. The writes conflicted, and last write wins kept the later timestamp. c1 is never told.",
+        "A hint gives r2 €99. €99 has the later timestamp: 2.1 s > 2.0 s.",
+        "A hint gives r1 €99. €99 has the later timestamp: 2.1 s > 2.0 s. Every replica has it now.",
+        "r3 keeps €99 instead of €10. €99 has the later timestamp: 2.1 s > 2.0 s.",
+        "r4 keeps €99 instead of €10. €99 has the later timestamp: 2.1 s > 2.0 s.",
+        "r5 keeps €99 instead of €10. €99 has the later timestamp: 2.1 s > 2.0 s.",
+        "€10 was replaced by €99 on every replica. €99 has the later timestamp: 2.1 s > 2.0 s. c1 is never told.",
       ]
     `);
     expect(walk.item.operations).toMatchObject([{ fate: "replaced", wasConcurrent: true }, { fate: "everywhere" }]);

@@ -143,9 +143,9 @@ function newestOf(items: readonly WrittenItem[]): WrittenItem | undefined {
 
 /** Beside a followed item's label, the colour of another item's write would seem to contradict it. */
 function findFollowedWriter({ copies }: FollowedItem, id: ReplicaId): ReplicaId | undefined {
-  const { writer, applied = [] } = copies.find(({ replicaId }) => replicaId === id) ?? {};
+  const { stamps, applied = [] } = copies.find(({ replicaId }) => replicaId === id) ?? {};
   const isSettled = copies.every((other) => other.applied[0]?.number === applied[0]?.number);
-  return isSettled ? undefined : writer;
+  return isSettled ? undefined : stamps?.at(-1)?.coordinator;
 }
 
 function findUnsettledWriter({ itemStatuses }: LeaderlessFrame, items: readonly WrittenItem[]): ReplicaId | undefined {

@@ -17,15 +17,11 @@ function appendIcon(parent: Element, payload: ItemPayload): void {
   appendSvg(icon, "use", "", { href: `#goods-${image}`, "stroke-linecap": "round", "stroke-linejoin": "round" });
 }
 
-function appendGroup(parent: Element, state: string, versions: readonly ItemVersion[], notes: readonly string[]): void {
+function appendGroup(parent: Element, state: string, version: ItemVersion | undefined, notes: readonly string[]): void {
   const group = appendHtml(parent, "span", "copy-group", { "data-state": state });
-  const values = appendHtml(group, "span", "copy-values");
-  if (versions.length === 0) appendHtml(values, "span", "copy-value", { "data-empty": "" }).append("absent");
-  for (const version of versions) {
-    const value = appendHtml(values, "span", "copy-value", { "data-empty": version.payload ? undefined : "" });
-    if (version.payload) appendIcon(value, version.payload);
-    value.append(formatVersion(version));
-  }
+  const value = appendHtml(group, "span", "copy-value", { "data-empty": version?.payload ? undefined : "" });
+  if (version?.payload) appendIcon(value, version.payload);
+  value.append(version ? formatVersion(version) : "absent");
   const notesElement = appendHtml(group, "span", "copy-notes");
   for (const [index, note] of notes.entries())
     appendHtml(notesElement, "span", "copy-note").append(index < notes.length - 1 ? `${note},` : note);
@@ -34,21 +30,33 @@ function appendGroup(parent: Element, state: string, versions: readonly ItemVers
 /** A label that is too large by more than this factor abbreviates "in its log". */
 const MAX_SHRINK = 1.08;
 
-/** Long values first lose their icons, and then shrink. */
-function fitContent(label: HTMLElement, content: HTMLElement, { width, height, textSize, isCompact }: CopySpace): void {
+/** Long values first lose their icons, and then shrink. Returns false if the text ends up too small. */
+function fitContent(
+  label: HTMLElement,
+  content: HTMLElement,
+  { width, height, textSize, isCompact }: CopySpace,
+): boolean {
   const measureOverflow = (): number => Math.max(content.offsetWidth / width, content.offsetHeight / height);
   for (const icon of [...content.querySelectorAll(".copy-icon")].reverse()) if (measureOverflow() > 1) icon.remove();
   const loggedNote = content.querySelector("[data-state=logged] .copy-note");
   if (isCompact && loggedNote && measureOverflow() > MAX_SHRINK) loggedNote.textContent = "log";
   for (let size = textSize - 1; size >= SMALL_TEXT_SIZE && measureOverflow() > 1; size -= 1)
     writeStyle(label, "font-size", `${size}px`);
-  if (measureOverflow() > 1) writeStyle(content, "zoom", String(1 / measureOverflow()));
+  const overflow = measureOverflow();
+  if (overflow > 1) writeStyle(content, "zoom", String(1 / overflow));
+  return overflow <= 1;
 }
 
 /** The part of the reserved height that separates the label from the rest of the card. */
 const LABEL_GAP = 4;
 
-export function appendCopyLabel(card: Element, copy: ReplicaCopy, copySpace: CopySpace): HTMLElement {
+/** `stampParts` has the notation of each applied version. */
+export function appendCopyLabel(
+  card: Element,
+  copy: ReplicaCopy,
+  copySpace: CopySpace,
+  stampParts: readonly (readonly string[])[],
+): HTMLElement {
   const space = { ...copySpace, height: copySpace.height - LABEL_GAP };
   const label = appendHtml(card, "span", "copy-label", { "data-compact": space.isCompact ? "" : undefined });
   writeBox(label, { width: space.width, height: space.height });
@@ -57,8 +65,13 @@ export function appendCopyLabel(card: Element, copy: ReplicaCopy, copySpace: Cop
   writeStyle(content, "max-width", `${space.width}px`);
   const notes = listCopyNotes(copy);
   const state = copy.isStale ? "stale" : copy.isStopped ? "stopped" : "applied";
-  appendGroup(content, state, copy.applied.slice(0, MAX_DRAWN_SIBLINGS), notes.applied);
-  if (copy.logged.length > 0) appendGroup(content, "logged", copy.logged.slice(-1), [notes.logged]);
-  fitContent(label, content, space);
-  return label;
+  const drawn = copy.applied.length > 0 ? copy.applied.slice(0, MAX_DRAWN_SIBLINGS) : [undefined];
+  for (const [index, version] of drawn.entries())
+    appendGroup(content, state, version, [...(index === 0 ? notes.applied : []), ...(stampParts[index] ?? [])]);
+  if (copy.logged.length > 0) appendGroup(content, "logged", copy.logged.at(-1), [notes.logged]);
+  if (fitContent(label, content, space) || stampParts.every(({ length }) => length < 2)) return label;
+  // The caption and the inspector still say what each write saw.
+  label.remove();
+  const writeIds = stampParts.map((parts) => parts.slice(0, 1));
+  return appendCopyLabel(card, copy, copySpace, writeIds);
 }

@@ -6,6 +6,7 @@ import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import type { CopySpace } from "../../../layout/stage/stageSizes.ts";
 import { describeClientOperation } from "../../../narration/following/clientText.ts";
 import { describeCopy } from "../../../narration/following/copyText.ts";
+import { findStamp, listStampParts } from "../../../narration/following/stampText.ts";
 import { describeMissedWrite } from "../figures/clientFigure.ts";
 import { FigureSet } from "../figures/figureSet.ts";
 import type { FollowingFeature, FollowingLayer } from "../figures/followingFeature.ts";
@@ -14,6 +15,7 @@ import "./following.css";
 
 interface PlacedCopy {
   readonly copy: ReplicaCopy;
+  readonly stampParts: readonly (readonly string[])[];
   readonly card: Element;
   readonly space: CopySpace;
 }
@@ -27,8 +29,8 @@ function findShownCopy(item: FollowedItem | undefined, id: ReplicaId): ReplicaCo
 
 function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
   const copyLabels = new FigureSet<PlacedCopy, HTMLElement>(
-    ({ copy }) => JSON.stringify(copy),
-    ({ card, copy, space }) => appendCopyLabel(card, copy, space),
+    ({ copy, stampParts }) => JSON.stringify([copy, stampParts]),
+    ({ card, copy, space, stampParts }) => appendCopyLabel(card, copy, space, stampParts),
   );
   return {
     drawCopies: ({ followedItem }) => {
@@ -36,7 +38,11 @@ function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
         const copy = findShownCopy(followedItem, replicaId);
         const card = nodes.querySelector(`[data-replica="${replicaId}"] > .stage-card`);
         const space = (offRingSizes ?? layout.sizes).copySpace;
-        return copy && card && space ? [{ copy, card, space }] : [];
+        if (!copy || !card || !space) return [];
+        const stampParts = copy.applied.map((version) =>
+          listStampParts(followedItem, findStamp(followedItem, version, copy)),
+        );
+        return [{ copy, stampParts, card, space }];
       });
       copyLabels.placeAll(placedCopies, () => undefined);
     },
@@ -49,7 +55,7 @@ export const FOLLOWING_FEATURE: FollowingFeature = {
   createLayer,
   describeReplica: ({ followedItem }, replicaId) => {
     const copy = followedItem?.copies.find((candidate) => candidate.replicaId === replicaId);
-    return copy && describeCopy(copy);
+    return copy && describeCopy(copy, followedItem);
   },
   summariseClient: ({ followedItem }, client) => {
     // A search is no operation on the item, but it can miss the client's own write too.

@@ -1,5 +1,5 @@
 /** Labels the messages of the followed item and, while the run is paused, a few others. */
-import type { ItemMessage, MessageRole } from "../../../../model/protocol/following/followedItem.ts";
+import type { FollowedItem, ItemMessage, MessageRole } from "../../../../model/protocol/following/followedItem.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import { type Box, inflateBox } from "../../../layout/geometry.ts";
 import { linkPathLength } from "../../../layout/network/linkPaths.ts";
@@ -23,8 +23,15 @@ const MIN_ROOMY_TEXT_SIZE = 15;
 /** On a crowded stage, the longest labels would not fit near their links. */
 const SHORT_LABELS: Partial<Record<MessageRole, string>> = { acknowledged: "✓ ack", commit: "commit" };
 
-function formatLabel(message: ItemMessage, isLost: boolean, isCompact: boolean): string {
-  const text = (isCompact && SHORT_LABELS[message.role]) || formatMessageLabel(message);
+function formatLabel(
+  message: ItemMessage,
+  item: FollowedItem | undefined,
+  isLost: boolean,
+  isCompact: boolean,
+): string {
+  const text =
+    (isCompact && SHORT_LABELS[message.role]) ||
+    formatMessageLabel(message, isLost || message.role !== "copy" ? undefined : item);
   return isLost ? `× ${text.replace("✓ ", "")}${isCompact ? "" : " dropped"}` : text;
 }
 
@@ -78,7 +85,7 @@ function listMessages(
     const isLost = flight.lostAt !== undefined && flight.lostAt <= virtualNow;
     const hue = messageHue(flight, config.cluster, stageHues(frame));
     const message = ofItem.get(id);
-    const text = message ? formatLabel(message, isLost, isCompact) : (traffic.get(id) ?? "");
+    const text = message ? formatLabel(message, followedItem, isLost, isCompact) : (traffic.get(id) ?? "");
     return [{ flight, path, text, hue, isLost, textSize, layout, obstacles }];
   });
   return messages

@@ -5,6 +5,7 @@ import type { ClusterSession } from "../../../../../model/protocol/session.ts";
 import { createInspectionReader } from "../../../../controllers/inspection/inspectionReader.ts";
 import { describeMessage, type MessageText } from "../../../../narration/inspection/messageText.ts";
 import { describeReplica, type ReplicaText } from "../../../../narration/inspection/replicaText.ts";
+import { selectShownItem } from "../../../../store/following/followedItem.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../shared/hooks/useRunQuery.ts";
@@ -51,6 +52,7 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
   const { answer, problem } = useRunQuery(query, { keepsPrevious: true });
   const isInLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
   const isFollowing = useViewState(({ layout }) => layout.isFollowing);
+  const item = useViewState(selectShownItem);
   const heading = useRef<HTMLHeadingElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const shown = answer?.shown;
@@ -61,8 +63,8 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
     heading.current?.focus({ preventScroll: true });
     if (body.current) body.current.scrollTop = 0;
   }, [shown]);
-  const message = answer && shown?.kind === "message" ? describeMessage(shown, answer.inspection) : undefined;
-  const replica = answer && shown?.kind === "replica" ? describeReplica(answer.inspection) : undefined;
+  const message = answer && shown?.kind === "message" ? describeMessage(shown, answer.inspection, item) : undefined;
+  const replica = answer && shown?.kind === "replica" ? describeReplica(answer.inspection, item) : undefined;
   const { title = "Inspector", status = problem } = message ?? replica ?? {};
   return (
     <>

@@ -41,7 +41,7 @@ it.each<[string, string, Partial<ReplicaCopy>]>([
   ["€199 stale €149 in its log", "has €199, stale, €149 in its log", { logged: [NEW], isStale: true }],
   ["absent", "item absent", { applied: [] }],
   ["deleted", "item deleted", { applied: [{ ...NEW, payload: undefined }] }],
-  ["€149 €199 2 siblings", "has siblings €149 and €199", { applied: [NEW, OLD] }],
+  ["€149 €199", "has siblings €149 and €199", { applied: [NEW, OLD] }],
   ["€199 on its disk", "has €199 on its disk", { isStopped: true }],
   ["€199 hint for r3", "has €199, keeps €199 as a hint for r3", { hints: [{ to: r3, version: OLD }] }],
 ])("labels a replica with %s", async (label, name, parts) => {
