@@ -1,5 +1,6 @@
 // Checks a followed item's labels and captions against a replay of its own, which reads the replicas' memory.
 
+import { listStandIns } from "../../src/model/protocol/leaderless/standIns.ts";
 import { assertDefined } from "../../src/base/assert.ts";
 import { deepEqual } from "../../src/base/equality.ts";
 import { type Address, isReplica } from "../../src/base/ids.ts";
@@ -171,16 +172,18 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     return items.length === 0 ? [GONE] : items.map(({ payload }) => priceOf(payload));
   };
   const initial = state.replicas.flatMap((one) => applied(one.id)).filter((price) => price !== GONE);
-  const everyone = () => state.replicas.map((one) => one.id);
+  const nodes = () => state.replicas.map((one) => one.id);
+  const standIns = listStandIns(state.config.cluster);
+  const everyone = () => nodes().filter((one) => !standIns.includes(one));
   const find = (name: string) =>
     assertDefined(
-      [...everyone(), ...state.clients.map((one) => one.id)].find((one) => displayName(one) === name),
+      [...nodes(), ...state.clients.map((one) => one.id)].find((one) => displayName(one) === name),
       name,
     );
   /** "4 replicas" needs as many for which the test holds. */
   const all = (names: string, holds: (address: Address) => boolean | undefined) =>
     /^\d/.test(names)
-      ? everyone().filter(holds).length >= Number(names[0])
+      ? nodes().filter(holds).length >= Number(names[0])
       : names
           .split(/, | and /)
           .map(find)
@@ -348,6 +351,31 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       all(names, (one) =>
         hints(find(who)).some(({ to, stored }) => to === one && priceOf(stored.item?.payload) === parsePrice(value)),
       ),
+    "@ needs (\\d) cop(?:y|ies), and stand-ins (count|do not count) .*": (_, needed, verb) =>
+      Number(needed) === state.config.cluster.writeQuorum && (verb === "count") === Boolean(settings()?.sloppyQuorum),
+    "@ sends # (to r\\d for r\\d(?: and to r\\d for r\\d)?)": (from, value, routes) =>
+      [...routes.matchAll(/to (r\d) for (r\d)/g)].every(([, to = "", home = ""]) =>
+        sends(from, to, (message) => carries(value)(message) && "hintFor" in message && message.hintFor === find(home)),
+      ),
+    "@ did not (?:confirm the write|answer the read) in time": (names) =>
+      all(names, (one) => last.sent.some(({ message }) => "hintFor" in message && message.hintFor === one)),
+    "@ asks the stand-ins? @ instead": (from, to) => sends(from, to, ({ kind }) => kind === "askVersions"),
+    "In a sloppy quorum, stand-ins count towards [WR]|Too few replicas have answered within 500 ms": () =>
+      settings()?.sloppyQuorum,
+    "The stand-in counts in place of a replica": () => standIns.some((one) => one === last.flight?.from),
+    "A stand-in (?:confirms the write in place of|offers its hints|knows only its hints).*": () =>
+      standIns.some((one) => one === last.actor),
+    "The stand-in (keeps no copy|already has this hint)": (what) =>
+      (hints(actor()).length === 0) === (what === "keeps no copy"),
+    "@ offers # to @": (from, value, to) =>
+      sends(from, to, (message) => isOfKind("A hint", message) && carries(value)(message)),
+    "@ deletes its hint for @": (who, home) => last.actor === find(who) && got(home),
+    "A hint waits on the stand-ins? @": (names) => all(names, (one) => hints(one).length > 0),
+    "The write is only on (?:@ and )?the stand-ins? @": (replicaNames, names) =>
+      all(names, (one) => hints(one).length > 0) &&
+      (!replicaNames || all(replicaNames, (one) => applied(one).length > 0)),
+    "Sloppy quorums need not overlap, although W \\+ R > N": () =>
+      state.config.cluster.writeQuorum + state.config.cluster.readQuorum > everyone().length,
     "@ deletes a hint": (who) => last.actor === find(who),
     "A hint waits for delivery": () => everyone().some((one) => hints(one).length > 0),
     "Anti-entropy can repair that": () => settings()?.antiEntropy !== false,

@@ -20,6 +20,14 @@ const CLUSTERS = {
   siblings: {
     cluster: { mode: "leaderless", writeQuorum: 1, readQuorum: 1, leaderless: { conflictRule: "siblings" } },
   },
+  "stand-ins": {
+    cluster: { mode: "leaderless", standIns: 2, leaderless: { sloppyQuorum: true } },
+    actions: [{ at: "1s", do: "partition", groups: [["r1", "r4", "r5", "c1"]] }],
+  },
+  "stand-ins and siblings": {
+    cluster: { mode: "leaderless", standIns: 2, leaderless: { sloppyQuorum: true, conflictRule: "siblings" } },
+    actions: [{ at: "1s", do: "partition", groups: [["r1", "r5", "c1"]] }],
+  },
   "a lagging replica": { cluster: { readPolicy: "session" }, actions: [{ at: "1s", do: "lag", replica: "r2" }] },
   shards: { cluster: { mode: "async" }, shards: { count: 2, machines: 5 } },
 };
@@ -33,6 +41,8 @@ const CHOSEN_SEEDS: Readonly<Record<string, readonly number[]>> = {
   leaderless: [1_000],
   "read repair": [1_100],
   siblings: [800, 801],
+  "stand-ins": [900],
+  "stand-ins and siblings": [2_200],
   "a lagging replica": [1_700],
   shards: [609],
 };
@@ -66,7 +76,8 @@ describe.each(Object.entries(CLUSTERS))("a followed product with %s", (name, sce
   const seeds = isLongSuite ? allSeeds : assertDefined(CHOSEN_SEEDS[name], `seeds for ${name}`);
   it.each(seeds)("has true labels and captions, and steps that Back reverses (seed %i)", async (seed) => {
     const pick = createPicker(seed);
-    const replicas = pick(3, 5);
+    const standIns = "standIns" in scenario.cluster ? scenario.cluster.standIns : 0;
+    const replicas = standIns > 0 ? 3 : pick(3, 5);
     const workload = { clients: 3, writesPerSecond: pick(0, 0, 20) };
     const walk = await startWalk({ ...scenario, seed, workload, cluster: { ...scenario.cluster, replicas } });
     const oracle = await startOracle(walk);
@@ -91,13 +102,13 @@ describe.each(Object.entries(CLUSTERS))("a followed product with %s", (name, sce
       if (action === "write") await walk.write(client, 1_000 + turn);
       else if (action === "read") await walk.read(client);
       else if (action === "wait") await walk.wait(pick(15, 400, 2_500));
-      else if (action === "fault") await walk.give(pickFault(pick, replicas));
+      else if (action === "fault") await walk.give(pickFault(pick, replicas + standIns));
       else if (action === "delete")
         await walk.give({ kind: "write", client: clientId(client), draft: { kind: "delete", id: PRODUCT } });
       else
         await walk.give(
           { kind: "heal" },
-          ...replicaIds(replicas).map((replicaId) => ({ kind: "restart", replicaId }) as const),
+          ...replicaIds(replicas + standIns).map((replicaId) => ({ kind: "restart", replicaId }) as const),
         );
       await check();
       for (let left = pick(2, 3, 6, 14); left > 0 && (await walk.step()); left -= 1) await check();
