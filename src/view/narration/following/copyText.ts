@@ -49,7 +49,7 @@ export function describeCopy(copy: ReplicaCopy, item?: FollowedItem): string {
     return item && stamped ? subject + describeStamp(item, stamped) : [];
   });
   const parts = [
-    describeApplied(applied) + (isStopped && applied.length > 0 ? " on its disk" : ""),
+    !copy.isStandIn && describeApplied(applied) + (isStopped && applied.length > 0 ? " on its disk" : ""),
     ...stampTexts,
     isStale && "stale",
     logged.length > 0 && `${joinVersions(logged)} in its log`,

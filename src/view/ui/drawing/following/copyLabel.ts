@@ -17,11 +17,13 @@ function appendIcon(parent: Element, payload: ItemPayload): void {
   appendSvg(icon, "use", "", { href: `#goods-${image}`, "stroke-linecap": "round", "stroke-linejoin": "round" });
 }
 
-function appendGroup(parent: Element, state: string, version: ItemVersion | undefined, notes: readonly string[]): void {
+/** `version` is a word such as "absent" if there is none. */
+function appendGroup(parent: Element, state: string, version: ItemVersion | string, notes: readonly string[]): void {
   const group = appendHtml(parent, "span", "copy-group", { "data-state": state });
-  const value = appendHtml(group, "span", "copy-value", { "data-empty": version?.payload ? undefined : "" });
-  if (version?.payload) appendIcon(value, version.payload);
-  value.append(version ? formatVersion(version) : "absent");
+  const payload = typeof version === "string" ? undefined : version.payload;
+  const value = appendHtml(group, "span", "copy-value", { "data-empty": payload ? undefined : "" });
+  if (payload) appendIcon(value, payload);
+  value.append(typeof version === "string" ? version : formatVersion(version));
   const notesElement = appendHtml(group, "span", "copy-notes");
   for (const [index, note] of notes.entries())
     appendHtml(notesElement, "span", "copy-note").append(index < notes.length - 1 ? `${note},` : note);
@@ -65,10 +67,12 @@ export function appendCopyLabel(
   writeStyle(content, "max-width", `${space.width}px`);
   const notes = listCopyNotes(copy);
   const state = copy.isStale ? "stale" : copy.isStopped ? "stopped" : "applied";
-  const drawn = copy.applied.length > 0 ? copy.applied.slice(0, MAX_DRAWN_SIBLINGS) : [undefined];
+  const hinted = new Map(copy.hints.toReversed().map(({ version }) => [version.number, version]));
+  const [versions, emptyText] = copy.isStandIn ? [[...hinted.values()], "no hint"] : [copy.applied, "absent"];
+  const drawn = versions.length > 0 ? versions.slice(0, MAX_DRAWN_SIBLINGS) : [emptyText];
   for (const [index, version] of drawn.entries())
     appendGroup(content, state, version, [...(index === 0 ? notes.applied : []), ...(stampParts[index] ?? [])]);
-  if (copy.logged.length > 0) appendGroup(content, "logged", copy.logged.at(-1), [notes.logged]);
+  for (const version of copy.logged.slice(-1)) appendGroup(content, "logged", version, [notes.logged]);
   if (fitContent(label, content, space) || stampParts.every(({ length }) => length < 2)) return label;
   // The caption and the inspector still say what each write saw.
   label.remove();

@@ -20,11 +20,8 @@ interface PlacedCopy {
   readonly space: CopySpace;
 }
 
-/** A stand-in has nothing but hints, so its label shows their versions. */
-function findShownCopy(item: FollowedItem | undefined, id: ReplicaId): ReplicaCopy | undefined {
-  const standIn = item?.standIns?.find(({ replicaId }) => replicaId === id);
-  if (standIn === undefined) return item?.copies.find(({ replicaId }) => replicaId === id);
-  return { ...standIn, isStandIn: true, applied: standIn.hints.map(({ version }) => version).reverse() };
+function findCopy(item: FollowedItem | undefined, id: ReplicaId): ReplicaCopy | undefined {
+  return item && [...item.copies, ...(item.standIns ?? [])].find(({ replicaId }) => replicaId === id);
 }
 
 function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
@@ -35,7 +32,7 @@ function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
   return {
     drawCopies: ({ followedItem }) => {
       const placedCopies = layout.replicas.flatMap(({ replicaId, offRingSizes }): readonly PlacedCopy[] => {
-        const copy = findShownCopy(followedItem, replicaId);
+        const copy = findCopy(followedItem, replicaId);
         const card = nodes.querySelector(`[data-replica="${replicaId}"] > .stage-card`);
         const space = (offRingSizes ?? layout.sizes).copySpace;
         if (!copy || !card || !space) return [];
@@ -54,7 +51,7 @@ export const FOLLOWING_FEATURE: FollowingFeature = {
   listVariants: listFollowingVariants,
   createLayer,
   describeReplica: ({ followedItem }, replicaId) => {
-    const copy = followedItem?.copies.find((candidate) => candidate.replicaId === replicaId);
+    const copy = findCopy(followedItem, replicaId);
     return copy && describeCopy(copy, followedItem);
   },
   summariseClient: ({ followedItem }, client) => {

@@ -1,8 +1,9 @@
 // Tests how the page shows stand-ins, with frames from real runs.
-import { screen } from "@testing-library/react";
+import { screen, waitFor } from "@testing-library/react";
 import { beforeAll, describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { loadWordTable } from "../../../../../../src/data/wordVectors/wordTable.ts";
+import { describeReplica } from "../../../../../../src/view/narration/inspection/replicaText.ts";
 import { SettingBadges } from "../../../../../../src/view/ui/shell/notices/SettingBadges.tsx";
 import { describePartitionSide } from "../../../../../../src/view/ui/shell/partition/partitionOutlook.ts";
 import { buildPartitionPresets, sidesToGroups } from "../../../../../../src/view/ui/shell/partition/partitionSides.ts";
@@ -47,7 +48,28 @@ describe.each(["plain", "all"] as const)("a stand-in on the %s stage", (shows) =
   });
 });
 
+describe("a stand-in's label of the followed product", () => {
+  const labelOf = (name: RegExp) => figure(name).querySelector(".copy-label");
+
+  it("has the price and its recipient until the handover", async () => {
+    const { emit } = await renderStage({ frame: (await runUntil("handover", 4_000)).followed, shows: "plain" });
+    await waitFor(() => expect(labelOf(/^stand-in r4/)).toHaveTextContent("€99stand-in for r2"));
+    expect(figure(/^stand-in r4/)).toHaveAccessibleName("stand-in r4, holds 1 hint for r2, keeps €99 as a hint for r2");
+    await emit((await runUntil("handover", 8_000)).followed);
+    expect(labelOf(/^stand-in r4, empty$/)).toHaveTextContent("no hintstand-in");
+  });
+});
+
 describe("a cluster with stand-ins", () => {
+  it("inspects only the hints of a stand-in", async () => {
+    const { session } = await runUntil("sloppy", 3_000);
+    const { title, facts, tables } = describeReplica(
+      await session.query("inspect", { kind: "replica", replicaId: r4 }),
+    );
+    expect([title, facts]).toEqual(["r4, stand-in", []]);
+    expect(tables.map(({ rows }) => rows)).toEqual([[["r2", "Trail shoe, €99"]]]);
+  });
+
   it.each([
     ["sloppy", "Sloppy quorum: stand-ins count"],
     ["strict", "Strict quorum: only replicas count"],
