@@ -1,6 +1,6 @@
 // Performs textbook figures by hand from the first screen, and counts the clicks.
 import type { Locator, Page } from "@playwright/test";
-import { clock, disableFullscreen, replica, replicas } from "./appDriver.ts";
+import { clock, disableFullscreen, healPartitionButton, replica, replicas } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 const MAX_CLICKS = 16;
@@ -145,4 +145,32 @@ test("two clients write siblings, and a third write merges them", async ({ page 
   await send("Read", /c2 read (€149 and €99|€99 and €149)/);
   await send("Write price", /€49 is on every replica/);
   await expect(list.getByRole("listitem").filter({ hasText: "replaced by €49" })).toHaveCount(2);
+});
+
+test("a sloppy quorum acknowledges a write in a minority, and a quorum read misses it", async ({ page }) => {
+  const { click, stepUntil, story, list } = await startDemo(page, { keepsTraffic: true });
+  const sloppyQuorum = page.getByRole("switch", { name: "Sloppy quorum" });
+  const rows = list.getByRole("listitem");
+  await expect(list).toBeVisible();
+  await expect(sloppyQuorum).toHaveCount(0);
+  await click(/^Cluster:/, /^Stand-ins for a sloppy quorum/);
+  await expect(sloppyQuorum).toBeChecked();
+  await expect(page.getByLabel("Ask").getByRole("option")).toHaveText(["auto", "r1", "r2", "r3"]);
+  await page.keyboard.press("f");
+  await click(page.getByRole("group", { name: "Actions" }).getByText("Partition"));
+  await expect(page.getByRole("button", { name: "r1 with 2 stand-ins", pressed: true })).toBeVisible();
+  await click("Partition the network", "Write price");
+  await expect(list).toContainText("c1 writes €149");
+  await stepUntil(/c1 wrote €149/, list);
+  await click("c2", "Read");
+  await expect(list).toContainText("c2 reads");
+  await stepUntil(/c2 read €199.*stale/s, list);
+  await click(healPartitionButton(page));
+  await expect(story).toContainText("You healed");
+  await stepUntil(/on all replicas/, list);
+  await click("Read");
+  await expect(list).toContainText("c2 reads");
+  await stepUntil(/c2 read €149/, list);
+  await expect(rows).toHaveCount(3);
+  await expectWhollyVisible(...(await rows.all()), sloppyQuorum, page.getByRole("switch", { name: /^Slow clock/ }));
 });

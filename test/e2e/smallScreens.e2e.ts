@@ -59,18 +59,30 @@ test.describe("on a phone", () => {
   });
 });
 
-test("a presentation lists two writes and a read together", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await disableFullscreen(page);
-  await page.goto(`./#${createPausedLink(compileInputs({ cluster: { mode: "leaderless" } }), seconds(2))}`);
-  await dismiss(page, "Opened a shared run");
-  await page.keyboard.press("f");
-  await expect(page.locator("[data-projector]")).toBeVisible();
-  const panel = await openPanel(page, "Write");
-  const rows = panel.getByRole("region", { name: "Writes and reads" }).getByRole("listitem");
-  for (const [index, name] of ["Write price", "Write price", "Read"].entries()) {
-    await panel.getByRole("button", { name, exact: true }).click();
-    await expect(rows).toHaveCount(index + 1);
-  }
-  for (const row of await rows.all()) await expect(row).toBeInViewport(WHOLLY);
-});
+const CLUSTERS = {
+  Raft: { cluster: { leader: "r1" } },
+  "a controller": { cluster: { controller: {} } },
+  shards: { cluster: { mode: "leaderless" }, shards: { count: 2, machines: 4 } },
+  "a leaderless cluster": { cluster: { mode: "leaderless" } },
+  "stand-ins": { cluster: { mode: "leaderless", standIns: 2, leaderless: { sloppyQuorum: true } } },
+};
+
+for (const [kind, scenario] of Object.entries(CLUSTERS))
+  test(`a presentation of ${kind} lists two writes and a read together`, async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await disableFullscreen(page);
+    await page.goto(`./#${createPausedLink(compileInputs(scenario), seconds(2))}`);
+    await dismiss(page, "Opened a shared run");
+    await page.keyboard.press("f");
+    await expect(page.locator("[data-projector]")).toBeVisible();
+    const panel = await openPanel(page, "Write");
+    const rows = panel.getByRole("region", { name: "Writes and reads" }).getByRole("listitem");
+    for (const [index, name] of ["Write price", "Write price", "Read"].entries()) {
+      await panel.getByRole("button", { name, exact: true }).click();
+      await expect(rows).toHaveCount(index + 1);
+    }
+    await panel.getByRole("button", { name: "c2", exact: true }).click();
+    for (const control of await panel.getByRole("switch", { name: /^Slo/ }).all())
+      await expect(control).toBeInViewport(WHOLLY);
+    for (const row of await rows.all()) await expect(row).toBeInViewport(WHOLLY);
+  });

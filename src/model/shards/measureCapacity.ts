@@ -2,6 +2,7 @@
 import { micros, seconds, timeBetween, toMillis, ZERO } from "../../base/units.ts";
 import { summarizeLatencies } from "../observers/quantiles.ts";
 import type { RunConfig } from "../protocol/config/config.ts";
+import { removeStandIns } from "../protocol/config/convertClusterType.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import { defaultVisitTime } from "../protocol/search/searchTime.ts";
 import { type ClusterCapacity, type ShardedClusterSize, WORK_COSTS } from "../protocol/shards/shardingCapacity.ts";
@@ -27,7 +28,7 @@ function createBenchmarkConfig(
   { shards: count, machines }: ShardedClusterSize,
   workloadOverrides: Partial<RunConfig["workload"]>,
 ): ShardedConfig {
-  const { cluster, network, workload } = config;
+  const { cluster, network, workload } = removeStandIns(config);
   const { processingCost, scanTime = ZERO } = cluster;
   return {
     ...config,

@@ -153,7 +153,7 @@ function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {
 
 /** The preset on which the cluster is based. */
 export function findMatchingPreset({ cluster }: Pick<RunConfig, "cluster">): Preset | undefined {
-  return PRESETS.find((preset) => isBasedOn(preset, cluster));
+  return cluster.standIns === undefined ? PRESETS.find((preset) => isBasedOn(preset, cluster)) : undefined;
 }
 
 /** Gives a run that has just gained or lost its shards the way in which its preset routes searches. */

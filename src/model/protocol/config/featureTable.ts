@@ -291,6 +291,7 @@ export const FEATURES = {
     leaderless: true,
     unsharded: true,
     sharded: "Compare cannot show a sharded cluster. Use the failover drill instead.",
+    standIns: "Compare cannot show a cluster with stand-ins.",
   },
   valueTable: {
     title: "Table of the timeline's values",

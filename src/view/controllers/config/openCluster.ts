@@ -1,13 +1,15 @@
 /** Converts between the open run's settings and a cluster description. */
+
 import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
 import { micros, minTime, NEVER } from "../../../base/units.ts";
 import { findMatchingPreset } from "../../../data/scenarios/databases/presetConfig.ts";
 import { checkSetup, configOfSetup } from "../../../drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../drill/drillTypes.ts";
 import { configAt, setupOfConfig } from "../../../drill/setupOfConfig.ts";
-import { memberCount, type RunConfig } from "../../../model/protocol/config/config.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { convertConfig } from "../../../model/protocol/config/convertClusterType.ts";
 import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
+import { countNodes } from "../../../model/protocol/leaderless/standIns.ts";
 import { adaptController } from "../../store/controller/adaptController.ts";
 import { configForNewRun } from "../../store/membership/membershipView.ts";
 import { createPatchedRun, limitNetworkToReplicas } from "../../store/runInputs.ts";
@@ -41,7 +43,10 @@ function repairController(controller: ControllerConfig): ControllerConfig {
 function repairConfig(saved: RunConfig): RunConfig {
   const config = adaptController(convertConfig(saved.cluster.mode, saved, []));
   const { controller } = config.cluster;
-  const { overrides, ...network } = limitNetworkToReplicas(config.network, memberCount(config));
+  const { overrides, ...network } = limitNetworkToReplicas(
+    config.network,
+    config.shards?.machines ?? countNodes(config.cluster),
+  );
   const canReach = (from: Address, to: Address): boolean =>
     from !== CONTROLLER || (controller !== undefined && !isClient(to));
   return {

@@ -2,6 +2,7 @@
  * Converts a run's inputs between leader-based and leaderless replication. `view/controllers/replication/replicationMode.ts` opens
  * the result.
  */
+
 import type { Micros } from "../../../base/units.ts";
 import type { Command, ReplicaSelectorCommand } from "../../../model/protocol/commands.ts";
 import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
@@ -16,6 +17,7 @@ import type { RunInputs } from "../../../model/protocol/session.ts";
 import { describeSkippedBackups } from "../backups/skippedBackups.ts";
 import { MODE_TITLES } from "../clusterKind.ts";
 import { CLUSTER_KIND_TEXT } from "../clusterKindText.ts";
+import { limitCommandToReplicas } from "../runInputs.ts";
 import { describeDroppedOptions } from "./droppedOptions.ts";
 
 type TargetReplica = Extract<Command, { replicaId: unknown }>["replicaId"];
@@ -45,9 +47,14 @@ export function convertRunToMode(
   feed: readonly ClusterEvent[],
 ): RunInputs {
   const hitBy = createTargetResolver(feed);
+  const { standIns, replicaCount } = inputs.config.cluster;
   const commands = removeControllerFromCommands(inputs.commands)
     .filter((timed) => timed !== undefined)
-    .filter((timed) => timed.script === true || timed.at <= at);
+    .filter((timed) => timed.script === true || timed.at <= at)
+    .flatMap((timed) => {
+      const command = standIns === undefined ? timed.command : limitCommandToReplicas(timed.command, replicaCount);
+      return command === undefined ? [] : [{ ...timed, command }];
+    });
   return {
     ...inputs,
     config: convertConfig(mode, inputs.config, commands),
@@ -61,6 +68,7 @@ export function describeModeConversion(mode: ReplicationMode, branchName: string
   return [
     `${MODE_TITLES[mode]}: the same events were replayed in ${name}.`,
     hasController(original.config.cluster) ? "The controller and its faults are left out." : [],
+    original.config.cluster.standIns === undefined ? [] : "The stand-ins and their faults are left out.",
     describeDroppedOptions(original, [mode]) ?? [],
     describeSkippedBackups(original, [mode]) ?? [],
     `The earlier run is kept as “${branchName}”.`,

@@ -51,6 +51,7 @@ export function getShardingBlocker({ config }: RunInputs): string | undefined {
   const reason = findReasonAgainstShards(config, [
     findOverloadOption({ ...config, workload }) && "overload",
     config.cluster.regions.length > 0 ? "regions" : undefined,
+    config.cluster.standIns === undefined ? undefined : "standIns",
   ]);
   if (reason !== undefined) return reason;
   return config.cluster.replicaCount > MAX_UI_REPLICAS

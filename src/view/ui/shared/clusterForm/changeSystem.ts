@@ -5,7 +5,11 @@ import { mode as modeCodec } from "../../../../data/scenarios/parsing/valueCodec
 import { configOfSetup } from "../../../../drill/clusterSetup.ts";
 import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config/config.ts";
-import { convertConfig, removeController } from "../../../../model/protocol/config/convertClusterType.ts";
+import {
+  convertConfig,
+  removeController,
+  removeStandIns,
+} from "../../../../model/protocol/config/convertClusterType.ts";
 import { moveController } from "../../../store/controller/controllerPlacements.ts";
 import { addController } from "../../../store/controller/failoverConversion.ts";
 import { type ClusterDraft, isPlainMode, isSameDatabase } from "./clusterDraft.ts";
@@ -36,7 +40,8 @@ function replaceReplication(config: RunConfig, from: SystemChoice, to: SystemCho
     regions,
     ...(controller && { controller: isPlaced ? moveController(controller, { region, members }) : controller }),
   };
-  return { ...(controller === undefined ? removeController(config) : config), cluster };
+  const base = removeStandIns(config);
+  return { ...(controller === undefined ? removeController(base) : base), cluster };
 }
 
 /** Between two plain modes, or two presets of one database, the settings that both support stay. */

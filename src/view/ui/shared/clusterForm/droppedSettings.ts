@@ -35,6 +35,7 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
   ["degraded mode", ({ cluster }) => cluster.synchronousDegrades],
   ["the refresh interval", ({ cluster }) => cluster.refreshInterval || undefined],
   ["the leaderless settings", ({ cluster }) => cluster.leaderless],
+  ["the stand-ins", ({ cluster }) => cluster.standIns],
   ["the membership rules", ({ cluster }) => [cluster.membershipChange, cluster.changeCounts]],
   ["the first leader", ({ cluster }) => cluster.initialLeader],
   ["the minimum in-sync set", ({ cluster }) => cluster.controller?.minInSync],

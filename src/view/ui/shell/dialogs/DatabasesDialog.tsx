@@ -44,7 +44,8 @@ function describeSettings(cluster: ClusterConfig): string {
   const waits = hasController(cluster)
     ? `the in-sync set: ${quorumSize} of ${replicasText}${minInSync < quorumSize ? `, or as few as ${minInSync} after failures` : ""}`
     : `${quorumSize} of ${replicasText}`;
-  return `In ${mode} mode, a write waits for ${waits}. Read policy: ${reads}.${region}`;
+  const standIns = cluster.standIns === undefined ? "" : " The settings below leave out the stand-ins.";
+  return `In ${mode} mode, a write waits for ${waits}. Read policy: ${reads}.${region}${standIns}`;
 }
 
 interface DatabaseSettings {

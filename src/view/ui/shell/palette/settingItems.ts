@@ -20,7 +20,7 @@ import {
 import { describeRule, RULE_NOTES } from "../panels/settings/SafetyRulesSection.tsx";
 import type { PaletteItem } from "./paletteItem.ts";
 
-type Requirement = Feature | "noPuzzle" | undefined;
+type Requirement = Feature | "noPuzzle" | "hasStandIns" | undefined;
 
 /** The title must match a field label or section heading in the settings panel. */
 type Setting = readonly [title: string, description: string, synonyms: readonly string[], ...needs: Requirement[]];
@@ -81,6 +81,7 @@ const SETTINGS: readonly Setting[] = [
   ["Read repair", "Update stale replicas during reads", ["eventual consistency"], "leaderlessSettings"],
   ["Read before writing", "Fetch an item’s version before changing it", [], "leaderlessSettings"],
   ["Hinted handoff", "Keep writes for unreachable replicas", ["hints"], "leaderlessSettings"],
+  ["Sloppy quorum", "Let stand-ins count towards W and R", ["Dynamo"], "hasStandIns"],
   ["Anti-entropy", "Compare and repair replicas in the background", ["eventual consistency"], "leaderlessSettings"],
   ["Confirm search results", "Check each result with other replicas", [], "leaderlessSettings"],
   ["Tombstone lifetime", "How long deletes are remembered", ["grace period"], "leaderlessSettings"],
@@ -114,7 +115,11 @@ function listRuleSettings(state: ViewState): readonly Setting[] {
 function getUnavailableReason(needs: readonly Requirement[], state: ViewState): string | undefined {
   if (state.config === undefined) return UNAVAILABLE.noRun;
   if (needs.includes("noPuzzle") && isPuzzleOpen(state)) return UNAVAILABLE.puzzle;
-  const missing = needs.filter((need) => need !== "noPuzzle").find((feature) => !selectSupports(state, feature));
+  if (needs.includes("hasStandIns") && state.config.cluster.standIns === undefined)
+    return "This needs stand-ins. Choose them in the cluster menu.";
+  const missing = needs
+    .filter((need) => need !== "noPuzzle" && need !== "hasStandIns")
+    .find((feature) => !selectSupports(state, feature));
   if (missing !== undefined) return selectUnsupportedReason(state, missing);
   if (showsSlides(state)) return UNAVAILABLE.presenting;
   return isShardOverview(state) ? UNAVAILABLE.shardOverview : undefined;

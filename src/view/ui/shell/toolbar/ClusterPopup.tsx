@@ -1,7 +1,7 @@
-/** The cluster menu: N, W and R, regions, sharding, failover, and the modes if the toolbar lacks them. */
+/** The cluster menu: N, W and R, regions, sharding, stand-ins, failover, and the modes if the toolbar lacks them. */
 
 import { Popover } from "@base-ui/react/popover";
-import { Globe } from "lucide-react";
+import { CircleDashed, Globe } from "lucide-react";
 import { type KeyboardEvent, type ReactNode, type Ref, useContext, useEffect, useEffectEvent, useRef } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
@@ -9,6 +9,7 @@ import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { type Failover, setFailover } from "../../../controllers/controller/failoverSettings.ts";
+import { startStandInCluster, startWithoutStandIns } from "../../../controllers/leaderless/standInCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replication/replicationMode.ts";
 import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
@@ -157,18 +158,24 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
   const canCompare = useViewState((state) => selectSupports(state, "comparison"));
   const isPuzzle = useViewState(isPuzzleOpen);
   const offersRegions = useViewState((state) => selectSupports(state, "regions")) && !isPuzzle;
-  // Regions take the place of the modes. A sharded cluster keeps the modes' rows, which end the sharding.
+  // Regions take the place of the modes. With shards or stand-ins, the modes' rows stay, and remove them.
   const listsModes = !useContext(ToolbarShowsModes) || !offersRegions;
+  const hasStandIns = cluster?.standIns !== undefined;
   const chosenRef = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
     // A puzzle's cluster stays sharded, so there the mode applies to each shard.
     if (shards !== undefined && !isPuzzle) void notifyOnError(services, () => disableSharding(services, kind));
     else if (kind !== cluster?.mode) void setReplicationMode(services, kind);
+    else if (hasStandIns) void startWithoutStandIns(services);
   };
   const chooseShards = () => {
     onOpen(false);
     if (shards === undefined) void notifyOnError(services, () => toggleSharding(services));
+  };
+  const chooseStandIns = () => {
+    onOpen(false);
+    if (!hasStandIns) void startStandInCluster(services);
   };
   /** Selects the option for a digit key. Returns false for any other key. */
   const press = (key: string): boolean => {
@@ -195,7 +202,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
     if (hasDialog) onOpen(false);
   }, [hasDialog, onOpen]);
   if (cluster === undefined) return null;
-  const chosenMode = shards === undefined ? cluster.mode : undefined;
+  const chosenMode = shards === undefined && !hasStandIns ? cluster.mode : undefined;
   const runAction = (id: ActionId) => {
     onOpen(false);
     void performAction(actionById(id), services);
@@ -244,6 +251,17 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
               >
                 <ShardsIcon width={dotsWidth(cluster)} />
               </ShardedChoice>
+              {isPuzzle ? null : (
+                <Choice
+                  ref={hasStandIns ? chosenRef : undefined}
+                  name="Stand-ins for a sloppy quorum"
+                  label={`Leaderless, with ${plural(hasStandIns ? cluster.replicaCount : 3, "replica")} and ${plural(cluster.standIns ?? 2, "stand-in")}.`}
+                  isChosen={hasStandIns}
+                  onChoose={chooseStandIns}
+                >
+                  <CircleDashed width={dotsWidth(cluster)} height={20} aria-hidden="true" />
+                </Choice>
+              )}
               {offersRegions ? <RegionChoices cluster={cluster} onClose={() => onOpen(false)} /> : null}
             </ul>
             {shards === undefined ? null : (

@@ -8,6 +8,7 @@ import {
   usesReadQuorum,
   usesWriteQuorum,
 } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { countUsableStandIns, hasSloppyReads } from "../../../../model/protocol/leaderless/standIns.ts";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { READ_POLICY_LABELS } from "../../../narration/events/commandText.ts";
@@ -68,6 +69,8 @@ function writeTip(cluster: ClusterConfig): string {
   const { mode, replicaCount, controller } = cluster;
   if (metadataOf(cluster)?.excludeAfter)
     return "W: how many replicas must store a write. It can shrink while replicas are unreachable.";
+  if (countUsableStandIns(cluster) > 0)
+    return "W: how many replicas or stand-ins must store a write. One must be a replica.";
   switch (mode) {
     case "asynchronous":
       return "W does not apply in asynchronous mode. The leader acknowledges a write without waiting for followers.";
@@ -83,7 +86,7 @@ function writeTip(cluster: ClusterConfig): string {
 
 /** The explanation of R, with the reason when it has no effect at present. */
 function readTip(cluster: ClusterConfig): string {
-  const description = "R: how many replicas must answer a read.";
+  const description = `R: how many replicas${hasSloppyReads(cluster) ? " or stand-ins" : ""} must answer a read.`;
   const { readPolicy } = cluster;
   if (usesReadQuorum(cluster)) return description;
   const policyText = `The current read policy is “${READ_POLICY_LABELS[readPolicy]}”.`;
@@ -98,7 +101,7 @@ interface QuorumSteppersProps {
   readonly cluster: ClusterConfig;
 }
 
-function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
+function ReplicaCount({ cluster: { replicaCount, standIns = 0 } }: QuorumSteppersProps) {
   const services = useServices();
   const isPuzzle = useViewState(isPuzzleOpen);
   const isSharded = useViewState(({ sharded }) => sharded !== undefined);
@@ -110,7 +113,7 @@ function ReplicaCount({ cluster: { replicaCount } }: QuorumSteppersProps) {
       tip={`N: the number of replicas. ${isPuzzle ? "You cannot change it here in a puzzle." : "Changing it starts a new run, which you can undo."}`}
       label={`${replicaCount === 1 ? "replica" : "replicas"}${isSharded ? " per shard" : ""}`}
       value={replicaCount}
-      max={Math.max(replicaCount, MAX_UI_REPLICAS)}
+      max={Math.max(replicaCount, MAX_UI_REPLICAS - standIns)}
       isOverridden={false}
       isFixed={isPuzzle}
       onStep={step}

@@ -92,4 +92,12 @@ describe("the palette's search", () => {
       expect.soft(document.activeElement !== switcher, title).toBe(unavailableReason === undefined);
     }
   });
+
+  it("leads to the switch for the sloppy quorum in a cluster with stand-ins", async () => {
+    const { services, store, emit } = await renderPanel();
+    await emit({ config: aConfig(3, { mode: "leaderless", standIns: 2 }) });
+    const item = buildSettingItems(store.getState()).find(({ title }) => title === "Sloppy quorum");
+    await act(async () => item?.perform(services));
+    expect(await screen.findByRole("switch", { name: "Sloppy quorum" })).toHaveFocus();
+  });
 });

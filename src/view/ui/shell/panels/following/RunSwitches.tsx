@@ -1,4 +1,5 @@
 /** Switches for whatever else can change the followed item: the other traffic and, without a leader, repairs and clocks. */
+
 import { type ReactNode, useState } from "react";
 import { ZERO } from "../../../../../base/units.ts";
 import { hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
@@ -10,6 +11,7 @@ import { setClockBack } from "../../../../controllers/leaderless/slowClock.ts";
 import { displayName } from "../../../../names/shownNames.ts";
 import { hasTraffic } from "../../../../store/traffic.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
+import { SloppyQuorumSwitch } from "../../../shared/controls/SloppyQuorumSwitch.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import type { RequestProps } from "./RequestControls.tsx";
@@ -63,6 +65,7 @@ export function RunSwitches(props: RequestProps): ReactNode {
   const settings = hasLeader(config.cluster) ? undefined : leaderlessConfigOf(config.cluster);
   return (
     <div className="write-switches stack two-columns border-above">
+      <SloppyQuorumSwitch cluster={config.cluster} />
       {settings?.conflictRule === "lastWrite" ? <SlowClockSwitch {...props} /> : null}
       <SwitchField label="Other traffic" isOn={hasTraffic(config.workload)} onChange={perform} />
       {settings && <RepairSwitches settings={settings} />}

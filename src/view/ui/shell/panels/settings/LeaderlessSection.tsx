@@ -18,6 +18,7 @@ import { CONFLICT_RULE_NAMES, CONFLICT_RULE_TEXT } from "../../../../narration/l
 import { Button } from "../../../shared/controls/Button.tsx";
 import { FeatureFields } from "../../../shared/controls/FeatureFields.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { SloppyQuorumSwitch } from "../../../shared/controls/SloppyQuorumSwitch.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import { DatabasesButton } from "./DatabasesButton.tsx";
@@ -65,7 +66,7 @@ const SWITCHES: readonly LeaderlessSwitch[] = [
   {
     name: "hintedHandoff",
     label: "Hinted handoff",
-    note: "Other replicas keep the writes that an unreachable replica misses, and deliver them after it returns. Hints use disk space and do not count towards W.",
+    note: "Other replicas keep the writes that an unreachable replica misses, and deliver them after it returns. These hints use disk space and do not count towards W.",
   },
   {
     name: "antiEntropy",
@@ -137,6 +138,10 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
         onChoose={(readRepair) => update({ readRepair })}
       />
       <p className="note">{repairs.find(({ value }) => value === settings.readRepair)?.note}</p>
+      <SloppyQuorumSwitch
+        cluster={cluster}
+        note="A stand-in counts towards W and R in place of a silent replica. More writes succeed, but a read may miss them even if W + R > N."
+      />
       {SWITCHES.map(({ name, label, note }) => (
         <SwitchField
           key={name}

@@ -5,6 +5,7 @@ import { deepEqual } from "../../../../../base/equality.ts";
 import { seconds, toSeconds, ZERO } from "../../../../../base/units.ts";
 import { hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
+import { STAND_IN_CONFLICTS } from "../../../../../model/protocol/config/featureTable.ts";
 import { inSeconds, LIMITS } from "../../../../../model/protocol/config/limits.ts";
 import { DEFAULT_METADATA, type MetadataConfig } from "../../../../../model/protocol/leaderless/metadata.ts";
 import { setMetadataOptions } from "../../../../controllers/controller/failoverSettings.ts";
@@ -75,7 +76,11 @@ export function MetadataSection({ config: { cluster } }: { readonly config: RunC
   if (hasLeader(cluster)) return null;
   return (
     <SettingsSection title="Metadata" summary={cluster.metadata ? "writes need its leader" : "off"}>
-      <MetadataForm applied={cluster.metadata} />
+      {cluster.standIns === undefined ? (
+        <MetadataForm applied={cluster.metadata} />
+      ) : (
+        <p className="note">{STAND_IN_CONFLICTS.metadata}</p>
+      )}
     </SettingsSection>
   );
 }
