@@ -1,6 +1,5 @@
 // Checks a followed item's labels and captions against a replay of its own, which reads the replicas' memory.
 
-import { listStandIns } from "../../src/model/protocol/leaderless/standIns.ts";
 import { assertDefined } from "../../src/base/assert.ts";
 import { deepEqual } from "../../src/base/equality.ts";
 import { type Address, isReplica } from "../../src/base/ids.ts";
@@ -25,6 +24,7 @@ import {
   type Version,
 } from "../../src/model/protocol/item.ts";
 import type { StoredVersion } from "../../src/model/protocol/leaderless/leaderless.ts";
+import { listStandIns } from "../../src/model/protocol/leaderless/standIns.ts";
 import type { Message } from "../../src/model/protocol/network/messages.ts";
 import type { RunInputs, RunMoment } from "../../src/model/protocol/session.ts";
 import { termAt } from "../../src/model/replica/log.ts";
@@ -351,7 +351,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       all(names, (one) =>
         hints(find(who)).some(({ to, stored }) => to === one && priceOf(stored.item?.payload) === parsePrice(value)),
       ),
-    "@ needs (\\d) cop(?:y|ies), and stand-ins (count|do not count) .*": (_, needed, verb) =>
+    "@ (?:now )?needs (\\d) cop(?:y|ies), and stand-ins (count|do not count) .*": (_, needed, verb) =>
       Number(needed) === state.config.cluster.writeQuorum && (verb === "count") === Boolean(settings()?.sloppyQuorum),
     "@ sends # (to r\\d for r\\d(?: and to r\\d for r\\d)?)": (from, value, routes) =>
       [...routes.matchAll(/to (r\d) for (r\d)/g)].every(([, to = "", home = ""]) =>

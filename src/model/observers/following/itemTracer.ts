@@ -15,6 +15,7 @@ import type { ClusterEvent } from "../../protocol/events/events.ts";
 import { FAULTS } from "../../protocol/faults/faultTable.ts";
 import type { ItemMessage, ItemStep, ReplicaStep } from "../../protocol/following/followedItem.ts";
 import type { ItemSteps, ItemStepsQuestion } from "../../protocol/following/itemSteps.ts";
+import { isStandIn } from "../../protocol/leaderless/standIns.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
 import type { StepRecord } from "../../protocol/replication/replicaWork.ts";
 import { NEXT_STEP_HORIZON } from "../../protocol/steps/steps.ts";
@@ -372,7 +373,10 @@ export class ItemTracer {
   }
 
   #readDisk(replica: ReplicaRecord, lastApplied: LogIndex): DiskCopy {
-    return readDiskCopy(this.#trace, replica, lastApplied, monitorOf(this.#state).truth.lineage);
+    const disk = readDiskCopy(this.#trace, replica, lastApplied, monitorOf(this.#state).truth.lineage);
+    return isStandIn(this.#state.config.cluster, replica.id)
+      ? { ...disk, copy: { ...disk.copy, isStandIn: true } }
+      : disk;
   }
 
   #readDisks(): void {

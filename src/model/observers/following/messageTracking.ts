@@ -5,7 +5,6 @@ import type { ClusterView } from "../../cluster/observer.ts";
 import type { InFlightMessage, LostMessage } from "../../cluster/world.ts";
 import { linkKey } from "../../network/network.ts";
 import type { ItemMessage } from "../../protocol/following/followedItem.ts";
-import { isStandIn } from "../../protocol/leaderless/standIns.ts";
 import { type ItemTrace, setBounded, type TracedMessage } from "./itemTrace.ts";
 import { explainMessage, findReplicaTrace } from "./messageRoles.ts";
 import { toVersions } from "./versionRecords.ts";
@@ -51,9 +50,10 @@ export function trackSending(
   const request = "requestId" in flight.message && { requestId: flight.message.requestId };
   const home = flight.message.kind === "store" && flight.message.hintFor && { hintFor: flight.message.hintFor };
   const store = flight.message.kind === "store" && { stamps: trackStamps(trace, flight.message.versions) };
+  const isFromStandIn = findReplicaTrace(trace, from)?.disk.copy.isStandIn;
   const isSuperseded =
     flight.message.kind === "stored" &&
-    !(isReplica(from) && isStandIn(cluster.config.cluster, from)) &&
+    !isFromStandIn &&
     !records.slice(0, 1).some((record) => findReplicaTrace(trace, from)?.disk.siblings.includes(record));
   const message = {
     messageId: id,
@@ -67,7 +67,9 @@ export function trackSending(
     ...home,
     ...store,
   };
-  const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, records[0]?.version.number, topic].join();
+  // A stand-in offers all its hints in every round, and a hint of the other traffic must not make that news again.
+  const subject = isFromStandIn && role === "hint" ? records.at(-1) : records[0];
+  const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, subject?.version.number, topic].join();
   const previousProgress = trace.progress.get(key);
   const isFirstOfKind = previousProgress === undefined || (previousProgress === "blocked" && obstacle === undefined);
   if (isFirstOfKind) setBounded(trace.progress, key, obstacle === undefined ? "sent" : "blocked");

@@ -41,8 +41,17 @@ function listHeld({ applied, logged }: HeldCopy): readonly ItemVersion[] {
   return [...applied, ...logged];
 }
 
+/** A stand-in's box shows its newest hint. */
+function markHints({ replicaId: address, hints }: Copy, before?: HeldCopy): readonly DiagramMark[] {
+  const hint = hints.at(-1);
+  if (deepEqual(before?.hints, hints)) return [];
+  if (hint === undefined) return [{ address, text: "no hint", tone: "plain" }];
+  return [{ address, text: formatVersion(hint.version), tone: "logged", note: `for ${displayName(hint.to)}` }];
+}
+
 /** The boxes for whatever differs between two copies. Without `before`, the boxes show the whole copy. */
 function markCopy(copy: Copy, item: FollowedItem | undefined, before?: HeldCopy): readonly DiagramMark[] {
+  if (copy.isStandIn) return markHints(copy, before);
   const { replicaId: address, applied, logged, stamps } = copy;
   const newestLogged = logged.at(-1);
   const appliedMarks = (applied.length > 0 ? applied : [undefined]).map((version): DiagramMark => {
@@ -83,7 +92,8 @@ function describeClientStep({ operation }: ClientStep): Pick<SelectedStep, "mark
 function noteReplicaStep(step: ReplicaStep): string | undefined {
   const { before, after, received, rejection, isQueued, sent } = step;
   const newHints = after.hints.slice(before.hints.length);
-  if (newHints.length > 0) return `keeps a hint for ${newHints.map(({ to }) => displayName(to)).join(", ")}`;
+  if (newHints.length > 0 && !after.isStandIn)
+    return `keeps a hint for ${newHints.map(({ to }) => displayName(to)).join(", ")}`;
   if (isReadRepair(step) && !deepEqual(before.applied, after.applied)) return "read repair";
   if (rejection !== undefined) return REJECTIONS[rejection].note;
   return isQueued && received !== undefined && sent.length === 0 ? "queued" : undefined;
@@ -118,7 +128,8 @@ function describeStep(
         !rolledBack && heldVersions.some((held) => held.number > number);
       const lost = gone.find((version) => includesVersion(lostVersions, version) && !isReplaced(version));
       if (rolledBack !== undefined) sentences.push(`${name} rolls back ${nameVersion(rolledBack)}.`);
-      sentences.push(`Now on ${name}: ${describeCopy({ ...copy, isStale: false }, item).replace(/^has /, "")}.`);
+      const content = describeCopy({ ...copy, isStale: false }, item).replace(/^(has|keeps) /, "");
+      sentences.push(`Now on ${name}: ${content || "no hint"}.`);
       if (lost !== undefined) {
         sentences.push(`The acknowledged ${nameWrite(lost)} is lost.`);
         return [{ ...mark, tone: "lost", note: `${nameVersion(lost)} is lost` }, ...otherMarks];
