@@ -91,7 +91,7 @@ const ANSWERS: readonly (readonly [answer: Answer, ...questions: readonly string
     "What if the disk were healthy?",
     "What if the link worked again?",
   ],
-  [/stand-ins? .*empty|still holds? writes/, "What if it ran again?"],
+  [/stand-ins? .*(empty|down|paused)|still holds? writes/, "What if it were back?"],
   [/sloppy quorum|even with the stand-ins/, "What if the stand-ins counted?"],
   [
     anyOf(SERVICE, NEW_LEADER),

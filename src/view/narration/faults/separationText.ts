@@ -21,7 +21,7 @@ function isIsolated({ liveReplicas, inputs }: ClusterHealth, group: readonly Rep
 export function describeSeparation(health: ClusterHealth, group: readonly ReplicaSummary[]): string {
   if (!isIsolated(health, group)) return "partly disconnected";
   const hasStandIn = group.some((replica) => findReachableStandIns(health, replica).length > 0);
-  return hasStandIn ? "cut off from the other replicas" : "isolated";
+  return hasStandIn ? "separated from the other replicas" : "isolated";
 }
 
 /** Completes "r1 …" for a leader that has lost a link. */

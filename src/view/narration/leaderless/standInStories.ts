@@ -7,7 +7,7 @@ import { displayName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import { assessClusterHealth, findReachableStandIns, isResponsive } from "../clusterHealth.ts";
-import { createIsolateButton, createRecoverButton } from "../storyButtons.ts";
+import { createHealButton, createIsolateButton, createRecoverButton } from "../storyButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
 import { nameStandIns } from "../storyPhrases.ts";
 import type { Story, StorySuggestion } from "../storyTypes.ts";
@@ -67,16 +67,16 @@ export function narrateStandIns(context: StoryContext): Story | undefined {
   const { config, health, state } = context;
   const [{ standIns }, [first]] = [health.inputs, health.liveReplicas];
   if (standIns.length === 0 || first === undefined) return undefined;
-  const stopped = standIns.find((standIn) => !isResponsive(standIn));
-  if (stopped !== undefined)
+  const absent = standIns.find((standIn) => !findReachableStandIns(health, first).includes(standIn));
+  if (absent !== undefined)
     return {
-      headline: `The stand-in ${displayName(stopped.replicaId)} is ${stopped.alive ? "paused" : "down"}.`,
+      headline: `The stand-in ${displayName(absent.replicaId)} is ${!absent.alive ? "down" : isResponsive(absent) ? `separated from ${displayName(first.replicaId)}` : "paused"}.`,
       reason:
-        stopped.hints.length > 0
-          ? "Its hints wait until it runs again."
+        absent.hints.length > 0
+          ? "It still holds hints."
           : "It holds no hints, and no write needs it while all replicas answer.",
-      question: "What if it ran again?",
-      button: createRecoverButton(stopped),
+      question: "What if it were back?",
+      button: isResponsive(absent) ? createHealButton() : createRecoverButton(absent),
     };
   const ids = listReplicaIds(standIns);
   return {

@@ -17,6 +17,7 @@ import type {
   DiagramOperation,
   DiagramStep,
 } from "../../layout/messageDiagram/diagramContent.ts";
+import { findSides } from "../../layout/messageDiagram/partitions.ts";
 import { displayName, withNamesAsOf } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import { describeFaults, describeStatusChange, findMember, nameSubject } from "./statusText.ts";
@@ -48,6 +49,21 @@ export interface ColumnOptions {
   readonly clients?: readonly Address[];
 }
 
+/** Moves each stand-in next to the replicas on its side of the first partition, so that its arrows cross no divide. */
+function groupStandIns(
+  addresses: readonly Address[],
+  statuses: readonly ClusterStatus[],
+  cluster: ColumnOptions["cluster"],
+): readonly Address[] {
+  const sides = statuses.map((status) => findSides(status, addresses)).find(({ length }) => length > 1) ?? [];
+  const rank = (address: Address): number => {
+    if (!isReplica(address) || !isStandIn(cluster, address)) return address;
+    const side = sides.find((members) => members.includes(address)) ?? [];
+    return side.findLast((member) => isReplica(member) && !isStandIn(cluster, member)) ?? address;
+  };
+  return addresses.toSorted((a, b) => rank(a) - rank(b));
+}
+
 /** The first client stands on the left, and the controller and the other clients on the right. */
 function listColumns(
   { initial, steps, messages, finalStatus = initial.status }: DiagramSource,
@@ -63,7 +79,8 @@ function listColumns(
     ]),
   ].sort((a, b) => a - b);
   const firstClient = addresses.filter(isClient).slice(0, 1);
-  return [...new Set([...firstClient, ...addresses])].map((address) => {
+  const ordered = cluster.standIns === undefined ? addresses : groupStandIns(addresses, [...statuses], cluster);
+  return [...new Set([...firstClient, ...ordered])].map((address) => {
     const home = isClient(address) ? homeReplicaOf(address, cluster.replicaCount) : address;
     const region = cluster.regions.find(({ replicas }) => replicas.some((id) => id === home));
     const detail = isReplica(address) && isStandIn(cluster, address) ? "stand-in" : region?.name;
