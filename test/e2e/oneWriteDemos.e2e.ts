@@ -26,8 +26,9 @@ async function startDemo(page: Page, { keepsTraffic = false } = {}) {
       expect(clicks).toBeLessThanOrEqual(MAX_CLICKS);
     }
   };
-  const readScreen = async () => `${await story.innerText()} ${await clock(page).innerText()}`;
   const stepUntil = async (text: RegExp, place = story) => {
+    // Two acknowledgements within a millisecond can have the same headline, and differ only in the list.
+    const readScreen = async () => (await story.or(place).or(clock(page)).allInnerTexts()).join(" ");
     for (let step = 0; step < MAX_STEPS && !text.test(await place.innerText()); step += 1) {
       const before = await readScreen();
       await button("Next step").click();
