@@ -135,6 +135,30 @@ for (const setup of SETUPS)
       });
     }
 
+for (const count of [3, 5])
+  for (const size of [DESK, PHONE])
+    test(`siblings' labels fit: ${count} replicas, ${size.width} px`, { tag: count > 3 ? "@long" : [] }, async ({
+      page,
+    }) => {
+      await page.setViewportSize(size);
+      const cluster = { ...LEADERLESS, readQuorum: 2, leaderless: { conflictRule: "siblings" } };
+      const faults = ["c1", "c2"].map((client, index) => ({
+        at: "1s",
+        do: "write",
+        client,
+        id: "p-001",
+        draft: index,
+      }));
+      await openWrite(page, { name: "siblings", counts: [], cluster, faults }, count);
+      if (size === DESK) await chooseFromMainMenu(page, /^Present/);
+      const label = page.locator(".copy-content").first();
+      await expect(label).toContainText(
+        count === 3 && size === DESK ? /r\d:1,saw nothing.*r\d:1,saw nothing/ : /r\d:1.*r\d:1/,
+      );
+      await expect.poll(() => page.locator(".stage").evaluate(findOverlaps)).toEqual([]);
+      await expect(label).toHaveCSS("zoom", "1");
+    });
+
 test("a labelled message opens the inspector where it is drawn", { tag: "@long" }, async ({ page }) => {
   await openWrite(page, RAFT, 3);
   await page.locator(".message-label").click();
