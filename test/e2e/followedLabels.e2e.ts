@@ -142,14 +142,11 @@ for (const count of [3, 5])
     }) => {
       await page.setViewportSize(size);
       const cluster = { ...LEADERLESS, readQuorum: 2, leaderless: { conflictRule: "siblings" } };
-      const faults = ["c1", "c2"].map((client, index) => ({
-        at: "1s",
-        do: "write",
-        client,
-        id: "p-001",
-        draft: index,
-      }));
-      await openWrite(page, { name: "siblings", counts: [], cluster, faults }, count);
+      await openWrite(page, { name: "siblings", counts: [], cluster }, count);
+      await page.locator("form").getByText("c2", { exact: true }).click();
+      await page.getByRole("button", { name: "Write price" }).click();
+      await expect(page.locator(".message-label")).toHaveCount(2);
+      while ((await page.locator(".copy-group").count()) < 2 * count) await stepForward(page);
       if (size === DESK) await chooseFromMainMenu(page, /^Present/);
       const label = page.locator(".copy-content").first();
       await expect(label).toContainText(
