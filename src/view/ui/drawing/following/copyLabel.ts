@@ -70,8 +70,15 @@ export function appendCopyLabel(
   const hinted = new Map(copy.hints.toReversed().map(({ version }) => [version.number, version]));
   const [versions, emptyText] = copy.isStandIn ? [[...hinted.values()], "no hint"] : [copy.applied, "absent"];
   const drawn = versions.length > 0 ? versions.slice(0, MAX_DRAWN_SIBLINGS) : [emptyText];
-  for (const [index, version] of drawn.entries())
-    appendGroup(content, state, version, [...(index === 0 ? notes.applied : []), ...(stampParts[index] ?? [])]);
+  for (const [index, version] of drawn.entries()) {
+    // Only "stale" comes between a version and its stamp.
+    const groupNotes = (index === 0 ? notes.applied : []).toSpliced(
+      copy.isStale ? 1 : 0,
+      0,
+      ...(stampParts[index] ?? []),
+    );
+    appendGroup(content, state, version, groupNotes);
+  }
   for (const version of copy.logged.slice(-1)) appendGroup(content, "logged", version, [notes.logged]);
   if (fitContent(label, content, space) || stampParts.every(({ length }) => length < 2)) return label;
   // The caption and the inspector still say what each write saw.
