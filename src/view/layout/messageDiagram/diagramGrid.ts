@@ -36,6 +36,8 @@ const MARK_PADDING = 7;
 const MAX_NOTE_WIDTH = 96;
 const MIN_COLUMN_WIDTH = 54;
 const MIN_GUTTER = 16;
+/** A note has no border, so it may reach this far into a gutter. */
+const NOTE_OVERHANG = 1;
 const MAX_COLUMN_DISTANCE = 220;
 const MARGIN = 6;
 export const BAND_PADDING = 8;
@@ -75,7 +77,9 @@ export function placeColumns(
   const marks = steps.flatMap(stackMarks);
   const hasHeadLines = steps.some(({ status }) => status.members.some(({ term, state }) => term > 0 || state !== "up"));
   const radii = columns.map(({ address, name, detail = "" }) => {
-    const widths = marks.filter((mark) => mark.address === address).map(({ box }) => box.width);
+    const widths = marks
+      .filter((mark) => mark.address === address)
+      .map(({ box, isNote }) => box.width - (isNote ? 2 * NOTE_OVERHANG : 0));
     const nameWidth = estimateTextWidth(name, FONT_SIZE) + 2 * MARK_PADDING;
     return (
       Math.max(
