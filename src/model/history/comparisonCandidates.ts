@@ -11,6 +11,7 @@ import { type ClusterConfig, type ClusterKind, kindOfCluster, type RunConfig } f
 import {
   convertCommand,
   convertConfig,
+  limitCommandToReplicas,
   removeController,
   removeControllerFromCommands,
 } from "../protocol/config/convertClusterType.ts";
@@ -109,9 +110,11 @@ function adaptCommand(
   column: ComparedSettings,
   rewritten: RewrittenCommand,
 ): TimedCommand {
-  return hasOtherClusterType(request, column)
-    ? withResolvedTarget(rewritten)
-    : HOOKS_BY_CLUSTER_TYPE[kindOfCluster(column)].adapt(rewritten);
+  if (!hasOtherClusterType(request, column)) return HOOKS_BY_CLUSTER_TYPE[kindOfCluster(column)].adapt(rewritten);
+  const timed = withResolvedTarget(rewritten);
+  const { standIns, replicaCount } = request.inputs.config.cluster;
+  // Without the stand-ins, a partition still divides the replicas. Their own faults are reported as ignored.
+  return { ...timed, command: (standIns && limitCommandToReplicas(timed.command, replicaCount)) || timed.command };
 }
 
 /**

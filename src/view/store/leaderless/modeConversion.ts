@@ -10,6 +10,7 @@ import { kindOfCluster, type ReplicationMode } from "../../../model/protocol/con
 import {
   convertCommand,
   convertConfig,
+  limitCommandToReplicas,
   removeControllerFromCommands,
 } from "../../../model/protocol/config/convertClusterType.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
@@ -17,7 +18,6 @@ import type { RunInputs } from "../../../model/protocol/session.ts";
 import { describeSkippedBackups } from "../backups/skippedBackups.ts";
 import { MODE_TITLES } from "../clusterKind.ts";
 import { CLUSTER_KIND_TEXT } from "../clusterKindText.ts";
-import { limitCommandToReplicas } from "../runInputs.ts";
 import { describeDroppedOptions } from "./droppedOptions.ts";
 
 type TargetReplica = Extract<Command, { replicaId: unknown }>["replicaId"];

@@ -8,6 +8,7 @@ import type { Micros } from "../../../base/units.ts";
 import { isForOneShard, type TimedCommand } from "../../../model/protocol/commands.ts";
 import { featureOfCommand } from "../../../model/protocol/config/commandFeatures.ts";
 import { MAX_UI_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
+import { limitCommandToReplicas } from "../../../model/protocol/config/convertClusterType.ts";
 import { findShardingConflict } from "../../../model/protocol/config/features.ts";
 import type { Feature } from "../../../model/protocol/config/featureTable.ts";
 import { findOverloadOption, withoutOverloadOptions } from "../../../model/protocol/overload/overload.ts";
@@ -19,7 +20,7 @@ import {
   UI_REPAIR_DELAY,
 } from "../../../model/protocol/shards/shards.ts";
 import { adaptController } from "../controller/adaptController.ts";
-import { limitCommandToReplicas, limitNetworkToReplicas } from "../runInputs.ts";
+import { limitNetworkToReplicas } from "../runInputs.ts";
 import { withUnlistedMachines } from "./machineCommands.ts";
 
 /** The largest sharded cluster that the stage can show. */
