@@ -72,7 +72,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const answers: { client: Address; by: Address; prices: string[]; isStale: boolean; requestId: number }[] = [];
   const asked = new Map<number, number>();
   const acknowledged: { at: number; price: string; version: Version; requestId: number }[] = [];
-  /** The item's leaderless writes, in the order in which their coordinators sent them out. */
+  /** The item's leaderless writes, in the order in which their coordinators stored or sent them. */
   const writes: { at: number; price: string; stamp: Stamp; stored: StoredVersion }[] = [];
   const repaired = new Set<Address>();
   const readTargets = new Set<Address>();
@@ -95,7 +95,11 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
   addObserver(state, {
     replica: (actor, { effects }, flight) => {
       note(actor, effects, flight);
-      for (const stored of last.sent.flatMap(({ message }) => (message.kind === "store" ? message.versions : []))) {
+      const versions = effects.flatMap((effect) => {
+        if (effect.kind === "persist") return effect.change.kind === "versions" ? effect.change.held : [];
+        return effect.kind === "send" && effect.message.kind === "store" ? effect.message.versions : [];
+      });
+      for (const stored of versions) {
         const { stamp } = stored.version;
         if (stored.id === id && stamp && !writes.some((write) => deepEqual(write.stamp, stamp)))
           writes.push({ at: state.now, price: priceOf(stored.item?.payload), stamp, stored });
