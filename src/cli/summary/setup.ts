@@ -21,7 +21,9 @@ function describeCluster({ cluster, shards }: RunConfig): string {
     shards === undefined
       ? replicas
       : `${countOfNoun(shards.count, "shard")} of ${replicas} on ${countOfNoun(shards.machines, "machine")}${zones}`;
-  if (!hasLeader(cluster)) return `${size}, leaderless (W=${writeQuorum}, R=${readQuorum})`;
+  const quorumKind = cluster.leaderless?.sloppyQuorum ? "sloppy" : "strict";
+  const standIns = cluster.standIns ? `, ${countOfNoun(cluster.standIns, "stand-in")}, ${quorumKind} quorum` : "";
+  if (!hasLeader(cluster)) return `${size}, leaderless (W=${writeQuorum}, R=${readQuorum})${standIns}`;
   const controller = hasController(cluster) ? " with a controller" : "";
   return `${size}${controller}, ${mode === "quorum" ? `write quorum ${writeQuorum}` : mode}, read policy "${cluster.readPolicy}"`;
 }

@@ -68,7 +68,7 @@ function replicaReport(
   const { status } = replica;
   return {
     alive: replica.alive,
-    ...(state.group && { membership: membershipOf(state, replica.id) }),
+    ...((state.group ?? state.config.cluster.standIns) && { membership: membershipOf(state, replica.id) }),
     role: status.role,
     term: status.currentTerm,
     commitIndex: status.commitIndex,

@@ -1,11 +1,14 @@
 // Deriving a new run from the open run: what is preserved, what is adapted, and the confirmation text.
+
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import { DEFAULT_INDEX } from "../../../src/model/protocol/config/defaults.ts";
 import { createPatchedRun, describeRunPatch, resizeScriptedRun } from "../../../src/view/store/runInputs.ts";
+import { compileInputs } from "../../support/compileInputs.ts";
 import { aConfig } from "../../support/frameBuilders.ts";
+import { SLOPPY_SCENARIOS } from "../../support/sloppyQuorumScenarios.ts";
 
 describe("a derived run", () => {
   it("keeps the settings and forgets the commands", () => {
@@ -81,4 +84,13 @@ describe("a derived run", () => {
     expect(describeRunPatch(aConfig(3), { dataset: "colours" })).toContain("the colours dataset");
     expect(describeRunPatch(aConfig(3), { seed: 9 })).toContain("seed 9");
   });
+});
+
+it("drops a script's commands for stand-ins when their numbers change", () => {
+  const inputs = compileInputs(SLOPPY_SCENARIOS.lost);
+  const listWiped = (count: number) =>
+    resizeScriptedRun(inputs, count).commands.flatMap(({ command }) =>
+      command.kind === "wipe" ? command.replicaId : [],
+    );
+  expect([listWiped(3), listWiped(4)]).toEqual([[4, 1], [1]]);
 });

@@ -34,7 +34,7 @@ function readLeaderlessDisk(
   const visibleRecords = visible.length > 0 || fallback === undefined ? [...new Set(visible)] : [fallback];
   const hints = leaderlessDisk.hints
     .filter(({ stored }) => stored.id === id)
-    .map(({ to, stored }) => ({ to, version: resolveStored(records, stored).version }));
+    .map(({ to, stored }) => ({ to, version: resolveStored(records, stored).version, stamp: stored.version.stamp }));
   const stamps = trackStamps(trace, storedVersions ?? []);
   return {
     copy: { applied: toVersions(visibleRecords), logged: [], hints, isStopped: !alive, stamps },

@@ -46,7 +46,7 @@ export function explainSurvivors(
   kept: readonly StampedVersion[],
   rivals: readonly StampedVersion[] = [],
 ): readonly string[] {
-  const [first, second, third] = kept.toReversed();
+  const [first, second, third] = kept.map(formatWriteId).sort();
   const replacements = kept.flatMap((successor) => {
     const losers = [...new Set(rivals)].filter((rival) => !kept.includes(rival) && supersedes(item, successor, rival));
     const loser = losers.at(-1);
@@ -56,8 +56,6 @@ export function explainSurvivors(
     return `${formatWriteId(successor)} ${formatSeen(successor, " and ")}, so it replaces ${object}.`;
   });
   if (item.isLastWriteWins || first === undefined || second === undefined) return replacements;
-  const ignorance = third
-    ? "No write saw another"
-    : `Neither ${formatWriteId(first)} nor ${formatWriteId(second)} saw the other`;
+  const ignorance = third ? "No write saw another" : `Neither ${first} nor ${second} saw the other`;
   return [`${ignorance}, so they are concurrent.`, ...replacements];
 }

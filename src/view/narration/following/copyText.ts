@@ -1,5 +1,10 @@
 /** Says what a replica holds of the followed item, on the stage and in its accessible name. */
-import type { FollowedItem, ItemVersion, ReplicaCopy } from "../../../model/protocol/following/followedItem.ts";
+import type {
+  FollowedItem,
+  HeldCopy,
+  ItemVersion,
+  ReplicaCopy,
+} from "../../../model/protocol/following/followedItem.ts";
 import { displayName } from "../../names/shownNames.ts";
 import { describeStamp, findStamp } from "./stampText.ts";
 import { formatVersion, nameVersion } from "./versionText.ts";
@@ -12,6 +17,13 @@ export interface CopyNotes {
 
 /** Further siblings are only counted. */
 export const MAX_DRAWN_SIBLINGS = 2;
+
+/** The versions that a label shows, newest first, and their stamps. A stand-in shows its hints. */
+export function listShownVersions(copy: HeldCopy): Pick<HeldCopy, "applied" | "stamps"> {
+  if (!copy.isStandIn) return copy;
+  const versions = new Map(copy.hints.toReversed().map(({ version }) => [version.number, version]));
+  return { applied: [...versions.values()], stamps: copy.hints.flatMap(({ stamp }) => stamp ?? []) };
+}
 
 export function listCopyNotes({ applied, logged, hints, isStale, isStopped, isStandIn }: ReplicaCopy): CopyNotes {
   const recipients = [...new Set(hints.map(({ to }) => displayName(to)))].join(", ");

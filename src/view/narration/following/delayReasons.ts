@@ -90,7 +90,9 @@ export function explainSilence(
 /** Why a read quorum has missed a write that stand-ins still hold. Empty if they hold none of it. */
 function explainSloppyMiss({ item, health: { config } }: CaptionContext, { missed }: ItemRead): readonly string[] {
   const write = findWrite(item, missed?.version);
-  if (write?.hintedOn === undefined || config.writeQuorum + config.readQuorum <= config.replicaCount) return [];
+  if (write?.hintedOn === undefined || write.fate !== "spreading" || write.holders.length >= config.writeQuorum)
+    return [];
+  if (config.writeQuorum + config.readQuorum <= config.replicaCount) return [];
   return [describeHolders(item, write), "Sloppy quorums need not overlap, although W + R > N."];
 }
 

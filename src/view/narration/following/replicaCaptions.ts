@@ -368,7 +368,7 @@ const NARRATORS: readonly Narrator[] = [
   narrateRollback,
   narrateElection,
   narrateAcknowledgement,
-  (scene) => narrateStandInStep(scene.context, scene),
+  (scene) => narrateStandInStep(scene.context, scene, scene.stampText),
   narrateFirstStore,
   narrateLeaderlessWrite,
   narrateLogChange,

@@ -18,7 +18,11 @@ export function isStandInAddress({ health }: CaptionContext, address: Address | 
 }
 
 /** A coordinator turns to stand-ins, or sends a write to those that it has read from. */
-function narrateRecruiting(context: CaptionContext, { replicaId, sent, received }: ReplicaStep): Story | undefined {
+function narrateRecruiting(
+  context: CaptionContext,
+  { replicaId, sent, received }: ReplicaStep,
+  stampText?: string,
+): Story | undefined {
   const requests = sent.filter(({ to, role }) => role !== "stored" && isStandInAddress(context, to));
   const [first] = requests;
   if (first === undefined) return undefined;
@@ -34,6 +38,7 @@ function narrateRecruiting(context: CaptionContext, { replicaId, sent, received 
   const routes = requests.map(({ to, hintFor }) => `to ${displayName(to)} for ${displayName(hintFor ?? to)}`);
   return createCaption(
     `${name} sends ${nameNewest(first.versions)} ${formatList(routes)}.`,
+    received && stampText,
     `${nameReplicas(homes)} did not ${received === undefined ? "confirm the write" : "answer the read"} in time.`,
     ...describeObstacles(requests),
     "In a sloppy quorum, stand-ins count towards W.",
@@ -72,6 +77,6 @@ function narrateOwnStep({ replicaId, before, after, received, sent }: ReplicaSte
 }
 
 /** Undefined if the step needs no words of its own about stand-ins. */
-export function narrateStandInStep(context: CaptionContext, step: ReplicaStep): Story | undefined {
-  return isStandInAddress(context, step.replicaId) ? narrateOwnStep(step) : narrateRecruiting(context, step);
+export function narrateStandInStep(context: CaptionContext, step: ReplicaStep, stampText?: string): Story | undefined {
+  return isStandInAddress(context, step.replicaId) ? narrateOwnStep(step) : narrateRecruiting(context, step, stampText);
 }

@@ -93,7 +93,7 @@ export function describeReplica(inspection: Inspection, item?: FollowedItem): Re
       status:
         status && inspection.process !== "paused" ? "It stores only hints." : describeProcess(replica, inspection),
       facts: [],
-      tables: [tabulateRecords("Hints", ["For", "Content"], queue)],
+      tables: [tabulateRecords("Hints", ["For", ...VERSION_COLUMNS], queue, item)],
     };
   const facts: readonly NamedValue[] = [
     ...(hasLeader(cluster) ? listLogFacts(replica, inspection) : [["items", status?.vectorCount] as const]),
@@ -108,7 +108,7 @@ export function describeReplica(inspection: Inspection, item?: FollowedItem): Re
       ? listLogTables(replica)
       : [
           tabulateRecords("Newest writes", VERSION_COLUMNS, stored, item),
-          tabulateRecords("Hints", ["For", "Content"], queue),
+          tabulateRecords("Hints", ["For", ...VERSION_COLUMNS], queue, item),
         ],
   };
 }

@@ -1,8 +1,10 @@
 // Follows conflicting leaderless writes, and reads their timestamps and version vectors wherever the page shows them.
+
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
+import { DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
 import { createInspectionReader } from "../../../../src/view/controllers/inspection/inspectionReader.ts";
 import { describeCopy } from "../../../../src/view/narration/following/copyText.ts";
 import { findStamps, listStampParts } from "../../../../src/view/narration/following/stampText.ts";
@@ -159,7 +161,7 @@ describe("with siblings", () => {
     const walk = await start(SIBLINGS, [], 4);
     await walk.write(1, 10);
     await walk.write(4, 99);
-    expect(await finish(walk)).toContain("Neither r1:2 nor r1:1 saw the other");
+    expect(await finish(walk)).toContain("Neither r1:1 nor r1:2 saw the other");
     expect(readLabels(walk)).toEqual(["r1:1, saw nothing", "r1:2, saw nothing"]);
   });
 
@@ -183,4 +185,16 @@ describe("with siblings", () => {
     const captions = await writeTwice(await start({ conflictRule: "newestModel" }), 0);
     expect(captions).toMatch(/keeps €\d+ instead of €\d+\. Neither .* so they are concurrent/);
   });
+});
+
+it("keeps a write replaced that last write wins has discarded, once the rule keeps siblings", async () => {
+  const walk = await start();
+  await walk.write(1, 99);
+  await walk.write(2, 10);
+  await finish(walk);
+  const listFates = () => walk.item.operations.map((write) => write.kind === "write" && write.fate).sort();
+  expect(listFates()).toEqual(["everywhere", "replaced"]);
+  await walk.give({ kind: "setLeaderless", settings: { ...DEFAULT_LEADERLESS, conflictRule: "siblings" } });
+  await walk.wait(100);
+  expect(listFates()).toEqual(["everywhere", "replaced"]);
 });

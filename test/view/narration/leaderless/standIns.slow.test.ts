@@ -66,6 +66,27 @@ it("says why a quorum read has missed a write, and where the write is", async ()
   ]);
 });
 
+it("does not blame the sloppy quorum for a write that a slow clock has discarded", async () => {
+  const actions = [
+    { at: "0s", do: "clock", replica: "r2", offset: "-1s" },
+    { at: "1s", do: "crash", replica: "r3" },
+  ];
+  const walk = await startWalk({ ...SLOPPY_SCENARIOS.sloppy, actions });
+  await walk.write(1, 10);
+  await walk.wait(500);
+  await walk.write(2, 99);
+  await walk.wait(1_000);
+  await walk.read(1);
+  await walk.stepUntil(/^c1 read €10 .* stale/);
+  expect(walk.caption).not.toMatch(/sloppy/i);
+});
+
+it("explains the label of a write that goes to stand-ins at once", async () => {
+  const walk = await startWalk(SLOPPY_SCENARIOS.siblings);
+  await walk.stepUntil(/^r1 sends €99 to r4/);
+  expect(walk.caption).toContain("Its label r1:1 means write 1 through r1.");
+});
+
 it("runs out of steps in a partition, although the other traffic adds hints", async () => {
   const walk = await startWalk({ ...SLOPPY_SCENARIOS.sloppy, workload: { writesPerSecond: 20 } });
   const captions = await walk.stepUntil();

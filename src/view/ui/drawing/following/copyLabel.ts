@@ -2,7 +2,7 @@
 import type { ItemVersion, ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import { type CopySpace, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
-import { listCopyNotes, MAX_DRAWN_SIBLINGS } from "../../../narration/following/copyText.ts";
+import { listCopyNotes, listShownVersions, MAX_DRAWN_SIBLINGS } from "../../../narration/following/copyText.ts";
 import { formatVersion } from "../../../narration/following/versionText.ts";
 import { appendHtml, appendSvg, writeBox, writeStyle } from "../figures/domUpdates.ts";
 import { findProductImage } from "../productImages/findProductImage.ts";
@@ -52,7 +52,7 @@ function fitContent(
 /** The part of the reserved height that separates the label from the rest of the card. */
 const LABEL_GAP = 4;
 
-/** `stampParts` has the notation of each applied version. */
+/** `stampParts` has the notation of each shown version. */
 export function appendCopyLabel(
   card: Element,
   copy: ReplicaCopy,
@@ -67,8 +67,7 @@ export function appendCopyLabel(
   writeStyle(content, "max-width", `${space.width}px`);
   const notes = listCopyNotes(copy);
   const state = copy.isStale ? "stale" : copy.isStopped ? "stopped" : "applied";
-  const hinted = new Map(copy.hints.toReversed().map(({ version }) => [version.number, version]));
-  const [versions, emptyText] = copy.isStandIn ? [[...hinted.values()], "no hint"] : [copy.applied, "absent"];
+  const [versions, emptyText] = [listShownVersions(copy).applied, copy.isStandIn ? "no hint" : "absent"];
   const drawn = versions.length > 0 ? versions.slice(0, MAX_DRAWN_SIBLINGS) : [emptyText];
   for (const [index, version] of drawn.entries()) {
     // Only "stale" comes between a version and its stamp.

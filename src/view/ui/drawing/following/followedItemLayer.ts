@@ -5,7 +5,7 @@ import { listFollowingVariants } from "../../../layout/following/followingVarian
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import type { CopySpace } from "../../../layout/stage/stageSizes.ts";
 import { describeClientOperation } from "../../../narration/following/clientText.ts";
-import { describeCopy } from "../../../narration/following/copyText.ts";
+import { describeCopy, listShownVersions } from "../../../narration/following/copyText.ts";
 import { findStamp, listStampParts } from "../../../narration/following/stampText.ts";
 import { describeMissedWrite } from "../figures/clientFigure.ts";
 import { FigureSet } from "../figures/figureSet.ts";
@@ -36,8 +36,9 @@ function createLayer(nodes: Element, layout: StageLayout): FollowingLayer {
         const card = nodes.querySelector(`[data-replica="${replicaId}"] > .stage-card`);
         const space = (offRingSizes ?? layout.sizes).copySpace;
         if (!copy || !card || !space) return [];
-        const stampParts = copy.applied.map((version) =>
-          listStampParts(followedItem, findStamp(followedItem, version, copy)),
+        const shown = listShownVersions(copy);
+        const stampParts = shown.applied.map((version) =>
+          listStampParts(followedItem, findStamp(followedItem, version, shown)),
         );
         return [{ copy, stampParts, card, space }];
       });

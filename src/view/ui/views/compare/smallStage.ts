@@ -40,7 +40,6 @@ function describeReplicas(frame: Frame): string {
       const name = nameOf(replicaId);
       if (membership === "removed") return `${name} was removed`;
       if (!alive) return `${name} is down`;
-      if (membership === "standIn") return `${name} is a stand-in`;
       if (leaderless !== undefined)
         return `${name} is missing ${leaderless.staleItemCount === 0 ? "nothing" : plural(leaderless.staleItemCount, "item")}`;
       if (status.role === "leader") return `${name} is leader in term ${status.currentTerm}`;

@@ -53,7 +53,7 @@ describe("a stand-in's label of the followed product", () => {
 
   it("has the price and its recipient until the handover", async () => {
     const { emit } = await renderStage({ frame: (await runUntil("handover", 4_000)).followed, shows: "plain" });
-    await waitFor(() => expect(labelOf(/^stand-in r4/)).toHaveTextContent("€99stand-in for r2"));
+    await waitFor(() => expect(labelOf(/^stand-in r4/)).toHaveTextContent("€99t = 2.0 s,stand-in for r2"));
     expect(figure(/^stand-in r4/)).toHaveAccessibleName("stand-in r4, holds 1 hint for r2, keeps €99 as a hint for r2");
     await emit((await runUntil("handover", 8_000)).followed);
     expect(labelOf(/^stand-in r4, empty$/)).toHaveTextContent("no hintstand-in");
@@ -67,7 +67,7 @@ describe("a cluster with stand-ins", () => {
       await session.query("inspect", { kind: "replica", replicaId: r4 }),
     );
     expect([title, facts]).toEqual(["r4, stand-in", []]);
-    expect(tables.map(({ rows }) => rows)).toEqual([[["r2", "Trail shoe, €99"]]]);
+    expect(tables.map(({ rows }) => rows)).toEqual([[["r2", "t = 2.014 s by r1", "Trail shoe, €99"]]]);
   });
 
   it.each([
