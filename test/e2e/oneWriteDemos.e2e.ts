@@ -133,7 +133,7 @@ test("a slow clock loses an update in seven clicks, and a class sees all three o
 });
 
 test("two clients write siblings, and a third write merges them", async ({ page }) => {
-  const { click, send, stepUntil, list } = await startDemo(page, { keepsTraffic: true });
+  const { click, send, stepUntil, story, list } = await startDemo(page, { keepsTraffic: true });
   await click("Leaderless");
   await page.getByLabel("Conflicts").selectOption("keep siblings");
   await expect(list).toContainText("For siblings, write with two clients before you press Next step.");
@@ -144,7 +144,9 @@ test("two clients write siblings, and a third write merges them", async ({ page 
   await expect(list).toContainText("c2 writes €99");
   await stepUntil(/c1 wrote €149.*c2 wrote €99/s, list);
   await send("Read", /c2 read (€149 and €99|€99 and €149)/);
+  await expect(story).toContainText("The client has to merge these siblings");
   await send("Write price", /€49 is on every replica/);
+  await expect(story).toContainText("so it merges");
   await expect(list.getByRole("listitem").filter({ hasText: "replaced by €49" })).toHaveCount(2);
 });
 
@@ -174,4 +176,9 @@ test("a sloppy quorum acknowledges a write in a minority, and a quorum read miss
   await stepUntil(/c2 read €149/, list);
   await expect(rows).toHaveCount(3);
   await expectWhollyVisible(...(await rows.all()), sloppyQuorum, page.getByRole("switch", { name: /^Slow clock/ }));
+  await click("Diagram");
+  await expectWhollyVisible(
+    page.locator(".spacetime-heads").getByText("c1"),
+    page.locator(".spacetime-heads").getByText("c2"),
+  );
 });

@@ -20,9 +20,9 @@ test("a stand-in keeps its hint while it is down, and the quorum's label opens t
   await expectAccessible(page, "a stage with stand-ins");
   await chooseReplicaAction(page, standIn, "Kill");
   await expect(standIn).toHaveAccessibleName("stand-in r4, down, holds 1 hint for r2");
-  await page.getByRole("button", { name: "Sloppy quorum: stand-ins count" }).click();
+  await page.getByRole("button", { name: "Sloppy quorum: N = 3, W = 2, R = 2" }).click();
   const setting = page.getByRole("switch", { name: "Sloppy quorum" });
   await expect(setting).toBeFocused();
   await setting.click();
-  await expect(page.getByRole("button", { name: "Strict quorum: only replicas count" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Strict quorum: N = 3, W = 2, R = 2" })).toBeVisible();
 });

@@ -300,7 +300,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       ),
     "@ learns that @ has received #": (_, from) => got(from) && confirms(last.flight?.message),
     "@ has confirmed that it arrived": (from) => got(from) && confirms(last.flight?.message),
-    "(?:With @'s reply, t|T)he write has enough copies": (from) => (!from || got(from)) && acknowledges(),
+    "(?:With @'s reply, t|T)he write has enough (?:copies|confirmations)": (from) =>
+      (!from || got(from)) && acknowledges(),
     "It waits for no other replica": () => everyone().every((one) => one === last.actor || lacks(one, it)),
     "The copies are only now leaving": () => last.sent.some(({ message }) => carries(it)(message)),
     "The followers have yet to learn of the commit": () => isVague(it) || everyone().some((one) => !shows(one, it)),
@@ -334,7 +335,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     [`Neither ${WRITE} nor ${WRITE} saw the other, so they are concurrent`]: (a, b) =>
       a !== b && !hasSeen(findWrite(a), findWrite(b)) && !hasSeen(findWrite(b), findWrite(a)),
     "No write saw another, so they are concurrent": () => writes.length > 2,
-    [`${WRITE} saw (.*), so it replaces (.*)`]: (label, seen, replaced) => {
+    [`${WRITE} saw (.*), so it (?:replaces|merges) (.*)`]: (label, seen, replaced) => {
       const seenWrites = seen.split(" and ").flatMap((range) => {
         const [who, first, end = first] = range.split(/[:–]/);
         return writes
@@ -366,6 +367,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "@ asks the stand-ins? @ instead": (from, to) => sends(from, to, ({ kind }) => kind === "askVersions"),
     "In a sloppy quorum, stand-ins count towards [WR]|Too few replicas have answered within 500 ms": () =>
       settings()?.sloppyQuorum,
+    "A stand-in keeps the write until it can hand it over": () => settings()?.sloppyQuorum,
     "The stand-in counts in place of a replica": () => standIns.some((one) => one === last.flight?.from),
     "A stand-in (?:confirms the write in place of|offers its hints|knows only its hints).*": () =>
       standIns.some((one) => one === last.actor),
@@ -389,7 +391,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "@ answers @ with %": (from, to, text) =>
       sends(from, to, (message) => isReplica(find(to)) || agrees(carried(message), text)),
     "That is what its own store holds": () => it === "" || shows(actor(), it),
-    "(?:\\w+ hears that )?@ (?:has|answered with) %": got,
+    "(?:\\w+ hears that )?@ (?:had|answered with) %": got,
     "With @'s reply, enough replicas have answered": got,
     "(?:A|The) message from @ (?:reaches|changes nothing on) @": (from, to) => got(from) && last.actor === find(to),
     "@ receives @'s read": (_, from) => got(from),
@@ -472,7 +474,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "# was acknowledged, but is lost|An acknowledged write is lost": () => isLost(it),
     "# was replaced by #( on every replica)?": (old, value, everywhere) =>
       isLater(value, old) && (!everywhere || everyone().every((one) => shows(one, value))),
-    "# has already replaced it": (value) => isLater(value, it),
+    "# has (?:already replaced|won against) it": (value) => isLater(value, it),
     "The writes conflicted, .*|There is no leader, so .*": () => state.config.cluster.mode === "leaderless",
     "That write came from the other traffic": () => state.config.workload.writesPerSecond > 0,
     "The product now has \\w+ prices|There are now \\w+ conflicting versions": () => onDisks().size > 1,
@@ -481,7 +483,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "Each reached its quorum and was acknowledged": () =>
       state.writes.every(({ requestId, outcome }) => outcome === "acknowledged" || !onDisks().has(requestId)) ||
       onDisks().size > 2,
-    "They are kept as siblings": () => everyone().some((one) => applied(one).length > 1),
+    "They are kept as siblings|A new write can merge these siblings": () =>
+      everyone().some((one) => applied(one).length > 1),
     "@ is down, but # is still in flight": (who, value) =>
       !member(find(who)).alive &&
       state.queue

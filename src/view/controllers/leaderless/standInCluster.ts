@@ -3,20 +3,21 @@ import { removeStandIns } from "../../../model/protocol/config/convertClusterTyp
 import { firstPageRun } from "../../../model/protocol/config/defaults.ts";
 import { DEFAULT_LEADERLESS } from "../../../model/protocol/leaderless/leaderless.ts";
 import { createPatchedRun } from "../../store/runInputs.ts";
-import { withTrafficFor } from "../../store/traffic.ts";
+import { NO_TRAFFIC } from "../../store/traffic.ts";
 import { startConvertedRun } from "../controller/failoverSettings.ts";
 import type { AppServices } from "../services.ts";
 
-/** Keeps only the seed and the dataset. Anti-entropy is off, because it could overtake the stand-ins' handover. */
+/** Keeps only the seed and the dataset. Other traffic would hide the handover, and anti-entropy could overtake it. */
 export function startStandInCluster(services: AppServices): Promise<void> {
   return startConvertedRun(
     services,
     ({ seed, workload: { dataset } }) => {
-      const { config } = createPatchedRun(withTrafficFor(firstPageRun(seed), dataset), { dataset });
+      const { config } = createPatchedRun(firstPageRun(seed), { dataset });
       const leaderless = { ...DEFAULT_LEADERLESS, sloppyQuorum: true, antiEntropy: false };
-      return { ...config, cluster: { ...config.cluster, mode: "leaderless", standIns: 2, leaderless } };
+      const workload = { ...config.workload, ...NO_TRAFFIC };
+      return { ...config, workload, cluster: { ...config.cluster, mode: "leaderless", standIns: 2, leaderless } };
     },
-    "Started a new run with a sloppy quorum, and without anti-entropy.",
+    "Started a new run with a sloppy quorum, and without other traffic or anti-entropy.",
   );
 }
 

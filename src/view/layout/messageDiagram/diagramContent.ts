@@ -9,6 +9,7 @@ export interface DiagramColumn {
   readonly name: string;
   /** A second line under the name, such as the region. */
   readonly detail?: string | undefined;
+  readonly isStandIn?: true;
 }
 
 /** `logged` is not applied yet, `result` ends a client's operation, and `term` has the colour of its column's term. */

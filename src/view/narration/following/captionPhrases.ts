@@ -122,6 +122,12 @@ export function narrateRead(operation: ItemRead): Story {
       `${nameVersion(missed.version)} was acknowledged before this read began, so the answer is stale.`,
       repair,
     );
+  if (versions.length > 1)
+    return createCaption(
+      `${readText}.`,
+      "The client has to merge these siblings: it writes one value that replaces them.",
+      repair,
+    );
   if (repair) return createCaption(repair, `${readText}.`, "The read found an older version, and replaced it.");
   return createCaption(
     `${readText}.`,

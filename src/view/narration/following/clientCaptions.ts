@@ -86,7 +86,7 @@ export function narrateClientStep(context: CaptionContext, step: ClientStep): St
   const holdersText =
     write?.replacedBy === undefined
       ? write && describeHolders(context.item, write)
-      : `${nameVersion(write.replacedBy)} has already replaced it.`;
+      : `${nameVersion(write.replacedBy)} ${write.fate === "lost" ? "has won against" : "has already replaced"} it.`;
   switch (operation.outcome) {
     case "acknowledged":
       return createCaption(

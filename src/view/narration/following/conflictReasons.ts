@@ -53,7 +53,10 @@ export function explainSurvivors(
     if (loser === undefined) return [];
     if (item.isLastWriteWins) return compareTimestamps(item, successor, loser);
     const object = losers.length > 2 ? "them all" : losers.map(({ version }) => nameVersion(version)).join(" and ");
-    return `${formatWriteId(successor)} ${formatSeen(successor, " and ")}, so it replaces ${object}.`;
+    const isMerge = losers.some(
+      (rival) => rival !== loser && !supersedes(item, rival, loser) && !supersedes(item, loser, rival),
+    );
+    return `${formatWriteId(successor)} ${formatSeen(successor, " and ")}, so it ${isMerge ? "merges" : "replaces"} ${object}.`;
   });
   if (item.isLastWriteWins || first === undefined || second === undefined) return replacements;
   const ignorance = third ? "No write saw another" : `Neither ${first} nor ${second} saw the other`;

@@ -99,7 +99,7 @@ const narrateAcknowledgement: Narrator = (scene) => {
     ...(replicationMessages.length > 0 ? scene.verdict : []),
     received?.isSuperseded && `${displayName(received.from)} confirms the write, although it keeps another version.`,
     received?.role === "stored"
-      ? `With ${displayName(received.from)}'s reply, the write has enough copies.`
+      ? `With ${displayName(received.from)}'s reply, the write has enough ${received.isSuperseded ? "confirmations" : "copies"}.`
       : describeQuorum(scene.context, scene.replicaId)?.replace(" needs", " now needs"),
     received?.role !== "stored" && "The write has enough copies.",
     isStandInAddress(scene.context, received?.from) && "The stand-in counts in place of a replica.",
@@ -340,7 +340,7 @@ function narrateArrival(scene: Scene): Story {
   }
   if (role === "answer")
     return createCaption(
-      `${name} hears that ${from} has ${formatAnswer(versions)}.`,
+      `${name} hears that ${from} had ${formatAnswer(versions)}.`,
       "A coordinator compares the answers, and leaves out superseded versions.",
     );
   if (role === "read")

@@ -9,7 +9,14 @@ import { displayName } from "../../names/shownNames.ts";
 import { formatList } from "../../store/format.ts";
 import { nameStandIns } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
-import { type CaptionContext, createCaption, nameNewest, nameReceivers, nameReplicas } from "./captionPhrases.ts";
+import {
+  type CaptionContext,
+  createCaption,
+  findWrite,
+  nameNewest,
+  nameReceivers,
+  nameReplicas,
+} from "./captionPhrases.ts";
 import { describeObstacles } from "./clientCaptions.ts";
 import { formatAnswer } from "./versionText.ts";
 
@@ -34,6 +41,7 @@ function narrateRecruiting(
       ...describeObstacles(requests),
       "In a sloppy quorum, stand-ins count towards R.",
     );
+  const isAwaited = findWrite(context.item, first.versions[0])?.outcome === "pending";
   const homes = requests.flatMap(({ hintFor }) => hintFor ?? []);
   const routes = requests.map(({ to, hintFor }) => `to ${displayName(to)} for ${displayName(hintFor ?? to)}`);
   return createCaption(
@@ -41,7 +49,9 @@ function narrateRecruiting(
     received && stampText,
     `${nameReplicas(homes)} did not ${received === undefined ? "confirm the write" : "answer the read"} in time.`,
     ...describeObstacles(requests),
-    "In a sloppy quorum, stand-ins count towards W.",
+    isAwaited
+      ? "In a sloppy quorum, stand-ins count towards W."
+      : "A stand-in keeps the write until it can hand it over.",
   );
 }
 

@@ -83,8 +83,9 @@ function listColumns(
   return [...new Set([...firstClient, ...ordered])].map((address) => {
     const home = isClient(address) ? homeReplicaOf(address, cluster.replicaCount) : address;
     const region = cluster.regions.find(({ replicas }) => replicas.some((id) => id === home));
-    const detail = isReplica(address) && isStandIn(cluster, address) ? "stand-in" : region?.name;
-    return { address, name: displayName(address), detail };
+    const standIn =
+      isReplica(address) && isStandIn(cluster, address) && ({ detail: "stand-in", isStandIn: true } as const);
+    return { address, name: displayName(address), detail: region?.name, ...standIn };
   });
 }
 

@@ -126,7 +126,7 @@ describe("with siblings", () => {
     const target = { kind: "message", messageId, from, to, sentAt: walk.store.getState().virtualNow } as const;
     const { fields } = describeMessage(target, await createInspectionReader(target)(walk.session), walk.item);
     expect(fields?.rows).toContainEqual(["version", "r3:1, saw r1:1 r2:1", expect.stringMatching(/:1, saw nothing/)]);
-    expect(await finish(walk)).toMatch(/€50 is on every replica\. r3:1 saw r1:1 and r2:1, so it replaces €10 and €99/);
+    expect(await finish(walk)).toMatch(/€50 is on every replica\. r3:1 saw r1:1 and r2:1, so it merges €10 and €99/);
     expect(readLabels(walk)).toEqual(["r3:1, saw r1:1 r2:1"]);
     expect(await inspectFirstReplica(walk)).toEqual(["r3:1, saw r1:1 r2:1"]);
     expect(await readDiagram(walk)).toEqual(expect.arrayContaining(["€50 r3:1, saw r1:1 r2:1", "€50, r3:1"]));

@@ -77,8 +77,10 @@ export function DiagramHeads({ layout, palette, hueOf, status }: FigureProps & {
   const y = HEAD_NAME_HEIGHT / 2 + 1;
   return layout.columns.map((column) => {
     const { address, name, x } = column;
-    const isFilled =
-      isReplica(address) && status.members.some((member) => member.address === address && member.state !== "down");
+    const isDown =
+      isReplica(address) && !status.members.some((member) => member.address === address && member.state !== "down");
+    const isRound = isReplica(address) && !column.isStandIn;
+    const isFilled = isRound && !isDown;
     const hue = findHue(address, status, hueOf);
     const height = isReplica(address) ? 32 : 26;
     const width = Math.max(32, estimateTextWidth(name, FONT_SIZE) + 14);
@@ -86,11 +88,11 @@ export function DiagramHeads({ layout, palette, hueOf, status }: FigureProps & {
       <g key={address} fontFamily={palette.font}>
         <rect
           {...boxCentredAt({ x, y }, { width, height })}
-          rx={isReplica(address) ? 16 : 5}
+          rx={isRound ? 16 : 5}
           fill={isFilled ? palette.hue[hue] : palette.surface}
           stroke={isFilled ? palette.edge[hue] : palette.ink2}
           strokeWidth={1.5}
-          strokeDasharray={isReplica(address) && !isFilled ? "4 3" : undefined}
+          strokeDasharray={isDown ? "4 3" : undefined}
         />
         <Text x={x} y={y} size={FONT_SIZE} weight={700} colour={(isFilled && palette.onHue[hue]) || palette.ink}>
           {name}

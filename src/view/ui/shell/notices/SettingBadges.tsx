@@ -24,7 +24,7 @@ const STANDARD_RULES = Object.keys(DEFAULT_RULES)
 function selectBadges(state: ViewState): readonly SettingBadge[] {
   // A lesson states the settings that matter for its question.
   if (state.config === undefined || hasLessonText(state)) return [];
-  const { rules, readPolicy, standIns, leaderless } = state.config.cluster;
+  const { rules, readPolicy, standIns, leaderless, replicaCount, writeQuorum, readQuorum } = state.config.cluster;
   const badges: SettingBadge[] = [];
   const disabledRules = STANDARD_RULES.filter((rule) => !rules[rule] && selectSupports(state, featureOfRule(rule)));
   const [firstRule] = disabledRules;
@@ -36,7 +36,7 @@ function selectBadges(state: ViewState): readonly SettingBadge[] {
   if (readPolicy !== DEFAULT_CLUSTER.readPolicy && selectSupports(state, "readPolicy"))
     badges.push({ text: `Read policy: ${READ_POLICY_LABELS[readPolicy]}`, setting: "Read policy" });
   if (standIns !== undefined) {
-    const text = leaderless?.sloppyQuorum ? "Sloppy quorum: stand-ins count" : "Strict quorum: only replicas count";
+    const text = `${leaderless?.sloppyQuorum ? "Sloppy" : "Strict"} quorum: N = ${replicaCount}, W = ${writeQuorum}, R = ${readQuorum}`;
     badges.push({ text, setting: "Sloppy quorum" });
   }
   return badges;

@@ -1,7 +1,9 @@
 /** The message diagram in the page: it scrolls below its column heads, and its rows and arrows can be chosen. */
+
 import { type ReactNode, useEffect, useMemo } from "react";
 import type { Explanation } from "../../../../model/protocol/events/chronicle.ts";
 import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
+import { placeColumns } from "../../../layout/messageDiagram/diagramGrid.ts";
 import { type DiagramLayout, layoutDiagram } from "../../../layout/messageDiagram/diagramLayout.ts";
 import { SMALL_FONT_SIZE } from "../../../layout/messageDiagram/diagramText.ts";
 import { describeArrow } from "../../../narration/messageDiagram/rowText.ts";
@@ -58,10 +60,19 @@ function ArrowTargets({ layout, explanation }: { layout: DiagramLayout; explanat
   ));
 }
 
+/** Enlarged text, as in Present, may shrink to this share of its size. */
+const MIN_SHRINK = 0.8;
+
+/** Shrinks an enlarged diagram a little if that brings all its columns into view. */
+function fitScale(content: DiagramContent, width: number, scale: number): number {
+  const fittingScale = width / Math.ceil(placeColumns(content, 0, 0).width + 1);
+  return fittingScale >= Math.max(1, scale * MIN_SHRINK) ? Math.min(scale, fittingScale) : scale;
+}
+
 export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
   const { content, pixelsPerMs, explanation, target, earlier, later, isTurningPage, onScrollBack } = props;
   const [{ width, height, em }, observe] = useBoxSize();
-  const scale = em / SMALL_FONT_SIZE;
+  const scale = useMemo(() => fitScale(content, width, em / SMALL_FONT_SIZE), [content, width, em]);
   const layout = useMemo(
     () => layoutDiagram(content, { width: Math.floor(width / scale), pixelsPerMs }),
     [content, width, scale, pixelsPerMs],

@@ -71,8 +71,8 @@ describe("a cluster with stand-ins", () => {
   });
 
   it.each([
-    ["sloppy", "Sloppy quorum: stand-ins count"],
-    ["strict", "Strict quorum: only replicas count"],
+    ["sloppy", "Sloppy quorum: N = 3, W = 2, R = 2"],
+    ["strict", "Strict quorum: N = 3, W = 2, R = 2"],
   ] as const)("says that its quorum is %s", async (name, text) => {
     await renderPart(<SettingBadges />, { frame: (await runUntil(name, 3_000)).frame });
     expect(figure(text)).toBeInTheDocument();
