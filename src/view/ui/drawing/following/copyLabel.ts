@@ -79,9 +79,10 @@ export function appendCopyLabel(
     appendGroup(content, state, version, groupNotes);
   }
   for (const version of copy.logged.slice(-1)) appendGroup(content, "logged", version, [notes.logged]);
-  if (fitContent(label, content, space) || stampParts.every(({ length }) => length < 2)) return label;
-  // The caption and the inspector still say what each write saw.
+  const keptParts = copy.isStandIn ? 0 : 1;
+  if (fitContent(label, content, space) || stampParts.every(({ length }) => length <= keptParts)) return label;
+  // The caption and the inspector still give the whole stamp.
   label.remove();
-  const writeIds = stampParts.map((parts) => parts.slice(0, 1));
-  return appendCopyLabel(card, copy, copySpace, writeIds);
+  const shortParts = stampParts.map((parts) => parts.slice(0, keptParts));
+  return appendCopyLabel(card, copy, copySpace, shortParts);
 }
