@@ -92,16 +92,16 @@ test("the catalog finds a lesson by topic and starts it", async ({ still: page }
 });
 
 test("both searches explain a term that is not simulated, and lead to a lesson", async ({ still: page }) => {
-  const startButton = page.getByRole("button", { name: /^Start lesson \d+: Hinted handoff/ });
+  const startButton = page.getByRole("button", { name: /^Start lesson \d+: Leader election/ });
   await page.keyboard.press("l");
-  await page.getByRole("searchbox", { name: "Search by topic" }).fill("sloppy quorum");
+  await page.getByRole("searchbox", { name: "Search by topic" }).fill("Paxos");
   await expect(startButton).toBeVisible();
   await expectAccessible(page, "a definition in the catalog", { within: "[role=dialog]" });
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox", { name: /^Search actions/ }).fill("sloppy quorum");
+  await page.getByRole("combobox", { name: /^Search actions/ }).fill("Paxos");
   await expectAccessible(page, "a definition in the palette", { within: "[role=dialog]" });
-  await page.getByRole("option", { name: /^Sloppy quorum/ }).click();
+  await page.getByRole("option", { name: /^Paxos/ }).click();
   await startButton.press("Enter");
   await expect(page.getByRole("region", { name: "Lesson", exact: true }).getByRole("heading")).toBeFocused();
 });

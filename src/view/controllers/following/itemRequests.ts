@@ -1,5 +1,7 @@
 /** Chooses the item to follow, and sends the user's writes and reads of it. */
+
 import type { ClientId } from "../../../base/ids.ts";
+import { SerialQueue } from "../../../base/serialQueue.ts";
 import type { Command, CommandProblem } from "../../../model/protocol/commands.ts";
 import { withShownNames } from "../../names/shownNames.ts";
 import { afterPreview } from "../lessons/closePreview.ts";
@@ -29,11 +31,24 @@ export async function chooseDefaultItem(services: AppServices): Promise<void> {
   if (state.chosenItem === undefined && state.shard === shard && state.runId === runId) store.getState().chooseItem(id);
 }
 
+type ItemRequest = Extract<Command, { kind: "write" | "read" | "retry" }>;
+
+/** A session refuses commands while it computes the step after a request, so a quick second request has to wait. */
+const requests = new SerialQueue();
+
 /** Pauses the run at the moment when the request leaves its client. Returns true if the request was accepted. */
-export async function sendItemRequest(
+export function sendItemRequest(
   services: AppServices,
-  command: Extract<Command, { kind: "write" | "read" | "retry" }>,
+  command: ItemRequest,
   onProblem = ({ message }: CommandProblem): void => services.store.getState().notify(withShownNames(message)),
+): Promise<boolean> {
+  return requests.enqueue(() => sendAndStep(services, command, onProblem));
+}
+
+async function sendAndStep(
+  services: AppServices,
+  command: ItemRequest,
+  onProblem: (problem: CommandProblem) => void,
 ): Promise<boolean> {
   // On a phone, an earlier notice would cover the headline.
   services.store.getState().clearTemporaryNotice();
