@@ -103,6 +103,16 @@ describe("a request on r1, which reaches only stand-ins", () => {
     expect(countAnswers({ do: "read", id: ITEM })).toBe(1);
   });
 
+  it("repairs no stand-in if read repair becomes blocking while the read waits", () => {
+    const { state } = play(
+      createSloppyScenario([
+        { at: "4s", do: "read", client: "c1", id: "p-002" },
+        { at: "4.2s", do: "setLeaderless", readRepair: "blocking", repairQuorum: "read" },
+      ]),
+    );
+    expect(state.replicas.slice(3).map(({ disk }) => disk.leaderlessDisk?.versions.size ?? 0)).toEqual([0, 0]);
+  });
+
   it("stays strict if it is a search, or if read repair is blocking", () => {
     expect(countAnswers({ do: "search", text: "running shoe" })).toBe(0);
     expect(countAnswers({ do: "read", id: ITEM }, { readRepair: "blocking" })).toBe(0);
