@@ -18,12 +18,13 @@ function buildLackingSpan(stale: number): TextSpan {
 
 /** The plain drawing shows only problems and stored hints. */
 export function simpleLeaderlessCardText(
-  { name, isDown, state, hints, lagText }: LeaderlessViewModel,
+  { name, isDown, isStandIn, state, hints, lagText }: LeaderlessViewModel,
   stale: number,
   space: CardSpace,
 ): CardText {
-  const hintSpans =
-    hints === undefined ? [{ text: state }] : [{ text: plural(hints.count, "hint") }, { text: hints.receivers }];
+  const hintTexts = hints === undefined ? [state] : [plural(hints.count, "hint"), hints.receivers];
+  // A narrow card has room for one phrase. For a stand-in, the recipient says more than the count.
+  const hintSpans = hintTexts.slice(isStandIn && space.isTerse ? -1 : 0).map((text) => ({ text }));
   return {
     ...arrangeBacklog(
       isDown ? [{ text: `${name} is down` }] : hintSpans,
