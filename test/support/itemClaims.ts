@@ -325,7 +325,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       parseTime(later) > parseTime(earlier) &&
       listWrites(value).some((write) => isShownAs(write, later)) &&
       writes.some((write) => isShownAs(write, earlier)),
-    [`Both have t = ${TIME}, so the higher replica wins`]: (time) =>
+    [`Both have t = ${TIME}, so the coordinator with the higher number wins`]: (time) =>
       writes.filter((write) => isShownAs(write, time)).length > 1,
     "# was written later(?:, but @'s clock was .* (ahead|behind))?": (value, who, direction) =>
       listWrites(value).some((loser) => writes.some(({ at, stamp }) => at < loser.at && stamp.at >= loser.stamp.at)) &&

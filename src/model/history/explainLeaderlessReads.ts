@@ -142,7 +142,7 @@ function readReasons(
   const item = new ItemHistory(history, requestEvent.trigger.id);
   const missedVersion = findMissedVersion(item, receiveEvent.actor, answer, returnedVersion);
   if (missedVersion === undefined)
-    return item.hasEarlierHandover() ? [quorumStep, CAUSE_BEFORE_CHRONICLE] : [quorumStep];
+    return item.hasLostHintOfEarlierWrite() ? [quorumStep, CAUSE_BEFORE_CHRONICLE] : [quorumStep];
   const { version, wasRead, sourceReplica } = missedVersion;
   const lackingReplicas = who.filter((id) => !includesVersion(item.versionsOn(id, event) ?? [], version));
   const holders = item.holders(version, event);

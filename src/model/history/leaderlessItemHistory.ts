@@ -111,7 +111,7 @@ export class ItemHistory {
   }
 
   /** True if a hint for a write from before the chronicle was lost, so that a read may have missed that write. */
-  hasEarlierHandover(): boolean {
+  hasLostHintOfEarlierWrite(): boolean {
     return this.history.chronicle.messages.some(
       ({ content, lost, carriedVersions = [] }) =>
         content.kind === "store" &&

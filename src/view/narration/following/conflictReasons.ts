@@ -25,7 +25,7 @@ function compareTimestamps(item: FollowedItem, winner: StampedVersion, loser: St
   const inequality = `${later} > ${earlier}`.replaceAll(" ", "\u00a0");
   const comparison =
     later === earlier
-      ? `Both have t = ${later}, so the higher replica wins.`
+      ? `Both have t = ${later}, so the coordinator with the higher number wins.`
       : `${nameVersion(winner.version)} has the later timestamp: ${inequality}.`;
   if (!winner.origin || !loser.origin || loser.origin.at <= winner.origin.at) return [comparison];
   const [ahead, behind] = [winner.origin.clockAhead, -loser.origin.clockAhead];
