@@ -35,14 +35,18 @@ export interface WeightedText {
 /** Matches "'s" at the end of a word, with either apostrophe. */
 const possessive = /['\u2019]s(?![\p{L}\p{N}])/gu;
 
-/** The words of `text` in order: NFKC-normalised, in lower case, without "'s", and in the singular. */
+/** The words of `text` in order: NFKC-normalised, in lower case, and without "'s". */
+export function splitWords(text: string): string[] {
+  return text.normalize("NFKC").toLowerCase().replace(possessive, "").match(wordPattern) ?? [];
+}
+
+/** The words of `text` in the singular. */
 export function tokenize(text: string): string[] {
-  const words = text.normalize("NFKC").toLowerCase().replace(possessive, "").match(wordPattern) ?? [];
-  return words.map(singular);
+  return splitWords(text).map(singular);
 }
 
 /** The singular of a plural with one of the three most common English endings. Other words stay as they are. */
-function singular(word: string): string {
+export function singular(word: string): string {
   if (word.length < 4 || !word.endsWith("s") || /(?:ss|us|is)$/.test(word)) return word;
   if (word.length > 4 && word.endsWith("ies")) return `${word.slice(0, -3)}y`;
   if (/(?:sh|ch|x|ss)es$/.test(word)) return word.slice(0, -2);
@@ -106,15 +110,19 @@ export function sumLexicalFeatures(
   return sums;
 }
 
-function featuresOf(word: string, dimension: number): Int16Array {
-  const features = [feature(textHash(word, wordSalt), dimension)];
+export function hashFragments(word: string): number[] {
+  const hashes: number[] = [];
   const delimitedWord = `<${word}>`;
   for (let start = 0; start < delimitedWord.length; start += 1) {
     for (let size = shortestGram; size <= longestGram && start + size <= delimitedWord.length; size += 1) {
-      features.push(feature(textHash(delimitedWord, gramSalt, start, start + size), dimension));
+      hashes.push(textHash(delimitedWord, gramSalt, start, start + size));
     }
   }
-  return Int16Array.from(features);
+  return hashes;
+}
+
+function featuresOf(word: string, dimension: number): Int16Array {
+  return Int16Array.from([textHash(word, wordSalt), ...hashFragments(word)], (hash) => feature(hash, dimension));
 }
 
 /** A feature of a word from its hash: the remainder gives the position in the vector, the highest bit the sign. */
