@@ -9,6 +9,10 @@ const TABLES = ["src/data/wordVectors/table.json", "src/view/ui/files/imageExpor
 const MODEL_RUNTIME_MODULES =
   /[\\/](onnxruntime-web|@huggingface|host[\\/]texts[\\/](modelRuntime|miniLm)\.ts)([\\/]|$)/;
 
+/** The parsers of HTML and Markdown, which only a file of texts needs. */
+const MARKUP_MODULES =
+  /[\\/](htmlparser2|dom(elementtype|handler|utils|-serializer)|entities|markdown-it|linkify-it|mdurl|punycode\.js|uc\.micro|readers[\\/](visibleText|markdownLines)\.ts)([\\/]|$)/;
+
 /**
  * The parts of d3 that only lazily loaded views use. Every import of d3 reaches them through its index, so they would
  * otherwise count as imports of the controls.
@@ -57,7 +61,7 @@ export function defineChunks(
           priority: 1 - index / parts.length,
         };
       }),
-      { name: "rest", test: (id) => !MODEL_RUNTIME_MODULES.test(id), priority: 0 },
+      { name: "rest", test: (id) => !MODEL_RUNTIME_MODULES.test(id) && !MARKUP_MODULES.test(id), priority: 0 },
     ],
   };
 }

@@ -3,6 +3,7 @@ import { formatCount } from "../base/formatText.ts";
 import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import type { TextEmbedder } from "../data/texts/textEmbedder.ts";
 import { describeTruncatedTexts, embedTextFile, type TextFile } from "../data/texts/textFile.ts";
+import { describeUnreadableTexts } from "../data/texts/unreadableTexts.ts";
 import { reportProblem } from "./exit.ts";
 
 const PROGRESS_INTERVAL_MS = 500;
@@ -37,6 +38,8 @@ export async function embedTexts(
   file: Pick<TextFile, "source" | "ids" | "texts">,
   embedder: TextEmbedder,
 ): Promise<LoadedTable> {
+  const unreadable = embedder.name === "minilm" ? describeUnreadableTexts(file.texts) : undefined;
+  printNotes(file.source.file, [unreadable && `${unreadable} The lexical embedder matches words in any script.`]);
   const { table, truncatedCount } = await embedTextFile(file, embedder, createProgressLine(file.texts.length));
   printNotes(file.source.file, [describeTruncatedTexts(truncatedCount)]);
   return table;

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { lexicalEmbedder, type TextEmbedder } from "../data/texts/textEmbedder.ts";
+import { chooseLexicalEmbedder, type EmbedderTarget, type TextEmbedder } from "../data/texts/textEmbedder.ts";
 import { MODEL_FILES, type ModelFile } from "../host/texts/modelFiles.ts";
 import type { EmbedderName } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
@@ -38,8 +38,8 @@ function findWasmPath(): string {
 }
 
 /** Throws an {@link InputError} if the model is missing or damaged. */
-export async function loadEmbedder(name: EmbedderName): Promise<TextEmbedder> {
-  if (name === "lexical") return lexicalEmbedder;
+export async function loadEmbedder(name: EmbedderName, target: EmbedderTarget = {}): Promise<TextEmbedder> {
+  if (name === "lexical") return chooseLexicalEmbedder(target);
   const [model, tokenizer] = [readModelFile(MODEL_FILES.model), readModelFile(MODEL_FILES.tokenizer)];
   const { createMiniLm } = await import("../host/texts/miniLm.ts");
   return createMiniLm({ model, tokenizer, wasm: readFileSync(findWasmPath()) });

@@ -3,11 +3,12 @@ import { readFileSync } from "node:fs";
 import { errorMessage } from "../base/formatText.ts";
 
 /** Returns the file's bytes, or an error message. */
-export function tryReadFile(path: string): Uint8Array | string {
+export function tryReadFile(path: string, folderAdvice = "Name a file in it."): Uint8Array | string {
   try {
     return readFileSync(path);
   } catch (error) {
-    const isMissing = error instanceof Error && "code" in error && error.code === "ENOENT";
-    return `cannot be read: ${isMissing ? "there is no such file" : errorMessage(error)}`;
+    const code = error instanceof Error && "code" in error ? error.code : undefined;
+    if (code === "EISDIR") return `is a folder, not a file. ${folderAdvice}`;
+    return `cannot be read: ${code === "ENOENT" ? "there is no such file" : errorMessage(error)}`;
   }
 }

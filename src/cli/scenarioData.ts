@@ -3,14 +3,15 @@ import { dirname, join, resolve } from "node:path";
 import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { readDataFile } from "../data/importing/dataFile.ts";
 import { readImportFile } from "../data/importing/importFile.ts";
-import { pickParseOptions } from "../data/importing/parseOptions.ts";
+import { pickParseOptions, restoreParseOptions } from "../data/importing/parseOptions.ts";
 import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/importing/savedVectors.ts";
+import { CHROMA_ADVICE } from "../data/readers/unsupportedFormats.ts";
 import {
   describeFileMismatch,
   describeParsingChange,
   describeTextMismatch,
 } from "../data/scenarios/requiredDataFile.ts";
-import { EMBEDDERS } from "../data/texts/textEmbedder.ts";
+import { EMBEDDERS, findEmbedderDimension } from "../data/texts/textEmbedder.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
 import { type EmbedderName, findTextEmbedder, type RequiredDataset } from "../model/protocol/dataset.ts";
 import { embeddedTables } from "./embeddedTables.ts";
@@ -58,10 +59,11 @@ async function readVectorData(required: RequiredDataset, path: string, bytes: Ui
   }
   const { table, columnSummary, notes = [], doubt } = readResult;
   checkMatch(required, table.data);
-  const namedEmbedder = required.queryEmbedder && EMBEDDERS[required.queryEmbedder];
-  if (namedEmbedder !== undefined && namedEmbedder.dimension !== table.data.dimension)
+  const { queryEmbedder } = required;
+  const dimension = queryEmbedder && findEmbedderDimension(queryEmbedder, table.data);
+  if (queryEmbedder !== undefined && dimension !== table.data.dimension)
     throw new InputError(
-      `The vectors have ${table.data.dimension} numbers, but ${namedEmbedder.label} gives ${namedEmbedder.dimension}. Remove "queryEmbedder".`,
+      `The vectors have ${table.data.dimension} numbers, but ${EMBEDDERS[queryEmbedder].label} gives ${dimension}. Remove "queryEmbedder".`,
     );
   printNotes(required.file, [columnSummary, ...notes]);
   if (doubt === undefined) return { table, warnings: [] };
@@ -84,7 +86,7 @@ async function embedOnce(required: RequiredDataset, file: TextFile, embedder: Em
   const key = JSON.stringify({ ...file.source, embedder });
   const cachedTable = embeddedTables.get(key);
   if (cachedTable !== undefined) return cachedTable;
-  const textEmbedder = await loadEmbedder(embedder);
+  const textEmbedder = await loadEmbedder(embedder, file.source);
   printNotes(required.file, [file.columnSummary, ...file.notes, `Embedding the texts with ${label}.`]);
   const table = await embedTexts(file, textEmbedder);
   embeddedTables.set(key, table);
@@ -92,10 +94,10 @@ async function embedOnce(required: RequiredDataset, file: TextFile, embedder: Em
 }
 
 async function readNamedFile(required: RequiredDataset, path: string): Promise<ScenarioData> {
-  const bytes = tryReadFile(path);
+  const bytes = tryReadFile(path, CHROMA_ADVICE);
   if (typeof bytes === "string") throw new InputError(bytes);
   if (required.embedder === undefined) return readVectorData(required, path, bytes);
-  const readResult = await readImportFile(path, bytes, pickParseOptions(required));
+  const readResult = await readImportFile(path, bytes, restoreParseOptions(required));
   if (!readResult.ok) throw new InputError(readResult.problem.message);
   const table =
     "textFile" in readResult ? await embedOnce(required, readResult.textFile, required.embedder) : readResult.table;

@@ -4,6 +4,7 @@ import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { readDataFile } from "../data/importing/dataFile.ts";
 import type { DataFileOptions, DataFileResult, ImportResult } from "../data/importing/fileReading.ts";
 import { readImportFile } from "../data/importing/importFile.ts";
+import { CHROMA_ADVICE } from "../data/readers/unsupportedFormats.ts";
 import type { ReadProblem, VectorReadOptions } from "../data/readers/vectorTable.ts";
 import { suggestWord } from "../data/scenarios/validation/didYouMean.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
@@ -21,7 +22,7 @@ export interface SearchFile {
 }
 
 export function openSearchFile(path: string): SearchFile {
-  const bytes = tryReadFile(path);
+  const bytes = tryReadFile(path, CHROMA_ADVICE);
   if (typeof bytes === "string") throw new InputError(`${path} ${bytes}`);
   return {
     path,

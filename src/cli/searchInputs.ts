@@ -1,10 +1,13 @@
 /** Turns the items and the queries of `search` into vectors. Both are validated before anything is embedded. */
 import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
-import { EMBEDDERS, hasWords } from "../data/texts/textEmbedder.ts";
+import type { DataFileResult, ImportResult } from "../data/importing/fileReading.ts";
+import { listColumnSamples } from "../data/texts/recognition.ts";
+import { findEmbedderDimension, hasWords } from "../data/texts/textEmbedder.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
+import { describeUnreadableTexts } from "../data/texts/unreadableTexts.ts";
 import type { EmbedderName, ParseOptions } from "../model/protocol/dataset.ts";
 import { isModelPresent, loadEmbedder } from "./embedders.ts";
-import { embedTexts } from "./embedTexts.ts";
+import { embedTexts, printNotes } from "./embedTexts.ts";
 import { InputError } from "./exit.ts";
 import { findQueryEmbedder } from "./searchEmbedder.ts";
 import { openSearchFile, type SearchFile, unwrapImport, unwrapVectors } from "./searchFiles.ts";
@@ -27,7 +30,7 @@ function toQueryTexts(name: string, texts: readonly string[]): QueryTexts {
   return { source: { file: name, bytes: 0 }, ids: texts, texts };
 }
 
-async function readItems(file: SearchFile, parseOptions: ParseOptions): Promise<LoadedTable | TextFile> {
+async function readItems(file: SearchFile, parseOptions: ParseOptions): Promise<ImportResult> {
   const readResult = await file.read(parseOptions);
   if (!readResult.ok && parseOptions.embedder !== undefined) {
     const vectors = await file.readVectors({ ...parseOptions, embedder: undefined });
@@ -36,7 +39,18 @@ async function readItems(file: SearchFile, parseOptions: ParseOptions): Promise<
         `${file.path}: ${readResult.problem.message} To name the model that made the file's vectors, use --query-embedder instead of --embedder.`,
       );
   }
-  return unwrapImport(file, readResult);
+  return readResult;
+}
+
+/** The model is the default if it can read the texts and has been downloaded. */
+function chooseDefaultEmbedder({ source, texts }: TextFile): {
+  readonly name: EmbedderName;
+  readonly lacksModel?: true;
+} {
+  const unreadable = describeUnreadableTexts(texts);
+  if (unreadable === undefined) return isModelPresent() ? { name: "minilm" } : { name: "lexical", lacksModel: true };
+  printNotes(source.file, [`${unreadable} The lexical embedder is used instead.`]);
+  return { name: "lexical" };
 }
 
 async function prepareTextSearch(
@@ -44,24 +58,30 @@ async function prepareTextSearch(
   texts: QueryTexts,
   parseOptions: ParseOptions,
 ): Promise<SearchInputs> {
-  const content = await readItems(file, parseOptions);
+  const readResult = await readItems(file, parseOptions);
+  const content = unwrapImport(file, readResult);
   if ("vectors" in content) {
-    const embedder = await findQueryEmbedder(file.path, content, parseOptions.queryEmbedder);
-    return { items: content, queries: await embedTexts(texts, embedder), embedder: embedder.name };
+    const samples = listColumnSamples(content, "table" in readResult ? readResult.columnSamples : []);
+    const { embedder, textColumn } = await findQueryEmbedder(file.path, content, samples, parseOptions.queryEmbedder);
+    printNotes(file.path, [textColumn && `The vectors were made from "${textColumn}", so the file is read again.`]);
+    const items = textColumn ? unwrapVectors(file, await file.readVectors({ ...parseOptions, textColumn })) : content;
+    return { items, queries: await embedTexts(texts, embedder), embedder: embedder.name };
   }
-  const lacksModel = parseOptions.embedder === undefined && !isModelPresent();
-  const embedder = await loadEmbedder(parseOptions.embedder ?? (lacksModel ? "lexical" : "minilm"));
+  const { name, lacksModel = false } = parseOptions.embedder
+    ? { name: parseOptions.embedder }
+    : chooseDefaultEmbedder(content);
+  const embedder = await loadEmbedder(name, content.source);
   const queries = await embedTexts(texts, embedder);
-  return { items: await embedTexts(content, embedder), queries, embedder: embedder.name, lacksModel };
+  return { items: await embedTexts(content, embedder), queries, embedder: name, lacksModel };
 }
 
 /** Returns undefined for a file of vectors. With `prefersTexts`, a file that has both gives its texts. */
 async function readQueryTexts(
   file: SearchFile,
-  { textColumn, separator, encoding }: ParseOptions,
+  { textColumn, separator, encoding, textVersion }: ParseOptions,
   prefersTexts: boolean,
 ): Promise<QueryTexts | undefined> {
-  const options = { separator, encoding, queries: true };
+  const options = { separator, encoding, textVersion, queries: true };
   let readResult = await file.read({ ...options, textColumn });
   // The items' text column must not rule out a query file that has only vectors.
   if (!readResult.ok && textColumn !== undefined) readResult = await file.read(options);
@@ -79,12 +99,14 @@ async function embedForQueryVectors(
     throw new InputError(
       `${queryFile.path} has vectors, but ${file.path} has texts. Search with --query TEXT, or name the model of the query vectors with --embedder.`,
     );
-  const queries = unwrapVectors(
-    queryFile,
-    await queryFile.readQueryVectors(parseOptions, EMBEDDERS[embedder].dimension),
-  );
-  const content = await readItems(file, parseOptions);
-  const items = "vectors" in content ? content : await embedTexts(content, await loadEmbedder(embedder));
+  const readQueries = (textVersion: ParseOptions["textVersion"]): Promise<DataFileResult> =>
+    queryFile.readQueryVectors(parseOptions, findEmbedderDimension(embedder, { textVersion }));
+  // Vectors that were saved with the first lexical embedder still need it.
+  const newestResult = await readQueries(parseOptions.textVersion);
+  const legacyResult = newestResult.ok ? newestResult : await readQueries(parseOptions.textVersion ?? 1);
+  const queries = unwrapVectors(queryFile, legacyResult.ok ? legacyResult : newestResult);
+  const content = unwrapImport(file, await readItems(file, parseOptions));
+  const items = "vectors" in content ? content : await embedTexts(content, await loadEmbedder(embedder, queries.data));
   return { items, queries, embedder };
 }
 

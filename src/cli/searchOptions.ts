@@ -2,7 +2,7 @@
 
 import { pickParseOptions } from "../data/importing/parseOptions.ts";
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
-import type { EmbedderName, ParseOptions, RowSample } from "../model/protocol/dataset.ts";
+import type { EmbedderName, ParseOptions, RowSample, TextVersion } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
 import { invalidFlagError, parseDigitsFlag } from "./flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, readArguments, SEE_HELP_SUFFIX } from "./help.ts";
@@ -36,13 +36,14 @@ export const SEARCH_OPTIONS = {
   embedder: {
     value: "minilm|lexical",
     description: "embed the file's texts by meaning (English) or by their words",
-    default: "minilm if downloaded, else lexical",
+    default: "minilm if it is downloaded and can read the texts, else lexical",
   },
   "query-embedder": {
     value: "minilm|lexical",
     description: "embedder that made the file's vectors; skips the check of three texts",
     default: "detected",
   },
+  "text-version": { value: "1|2", description: "1 reads and embeds texts as release 0.8.0 did", default: 2 },
   "id-column": { value: "NAME|N", description: "column that holds the ids, by name or number", default: "detected" },
   "vector-columns": {
     value: "A-B",
@@ -62,7 +63,7 @@ export const SEARCH_OPTIONS = {
 export const SEARCH_HELP = formatHelpPage({
   usage: `${formatInvocation("search")} --file PATH (--query TEXT | --query-file PATH) [options]`,
   description:
-    "Find each query's nearest neighbours by cosine similarity, with the same exact search that the simulated replicas use. File formats include plain text, CSV, JSON, NumPy and Parquet.",
+    "Find each query's nearest neighbours by cosine similarity, with the same exact search that the simulated replicas use. File formats include plain text, Markdown, CSV, JSON, NumPy and Parquet.",
   groups: [{ heading: "Options", options: SEARCH_OPTIONS }],
   example: `${formatInvocation("search")} --file faq.csv --query "I forgot my password"
 ${formatInvocation("search")} --file items.csv --query-file queries.npy --k 3`,
@@ -91,6 +92,12 @@ function parseSample(text: string | undefined): RowSample | undefined {
 function parseEmbedder(flag: string, text: string | undefined): EmbedderName | undefined {
   if (text === undefined || text === "minilm" || text === "lexical") return text;
   throw invalidFlagError(flag, "must be minilm (searches by meaning) or lexical (matches words)", text);
+}
+
+function parseTextVersion(text: string | undefined): TextVersion | undefined {
+  if (text === undefined) return undefined;
+  if (text === "1" || text === "2") return text === "1" ? 1 : 2;
+  throw invalidFlagError("text-version", "must be 2, or 1 to read and embed texts as release 0.8.0 did", text);
 }
 
 function parseQueries(text: string | undefined, file: string | undefined): SearchOptions["queries"] {
@@ -124,6 +131,7 @@ export function readSearchOptions(args: readonly string[]): SearchOptions {
     textColumn: values["text-column"],
     embedder: parseEmbedder("embedder", values.embedder),
     queryEmbedder: parseEmbedder("query-embedder", values["query-embedder"]),
+    textVersion: parseTextVersion(values["text-version"]),
     separator: parseSeparator(values.separator),
     encoding: values.encoding,
     sample: parseSample(values.sample),

@@ -70,7 +70,7 @@ export function createEmbeddingService(connect: Connect): EmbeddingService {
     embedFile: (file, embedder, onProgress) => call((api) => api.embedFile(file, embedder, proxy(onProgress))),
     saveWithVectors: (table) => call((api) => api.saveWithVectors(table)),
     embedWithModel: (text) => call((api) => api.embedWithModel(text)),
-    recognize: (samples, onProgress) => call((api) => api.recognize(samples, proxy(onProgress))),
+    recognize: (columns, onProgress) => call((api) => api.recognize(columns, proxy(onProgress))),
     cancel,
   };
 }

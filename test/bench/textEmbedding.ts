@@ -62,7 +62,7 @@ async function measureImport(rows: number, embedder: TextEmbedder, reference?: R
   const start = readCpuSeconds();
   const read = await readImportFile("questions.csv", bytes, { embedder: embedder.name });
   if (!("textFile" in read)) throw new Error("The questions were not read as texts.");
-  const { table } = await embedTextFile(read.textFile, { name: embedder.name, embed });
+  const { table } = await embedTextFile(read.textFile, { ...embedder, embed });
   const seconds = readCpuSeconds() - start - referenceSeconds;
   return { textsPerSecond: table.ids.length / seconds, relativeSpeed: referenceSeconds / seconds };
 }

@@ -1,6 +1,6 @@
 /** A small FAQ, and an embedding service that needs neither a worker nor the real model. */
 import type { EmbeddingService } from "../../src/data/texts/embeddingService.ts";
-import { EMBEDDERS, lexicalEmbedder, type TextEmbedder } from "../../src/data/texts/textEmbedder.ts";
+import { legacyLexicalEmbedder, MODEL_DIMENSION, type TextEmbedder } from "../../src/data/texts/textEmbedder.ts";
 import { createEmbeddingApi } from "../../src/host/texts/embeddingApi.ts";
 
 export const FAQ_CSV = `id,question,answer
@@ -21,9 +21,10 @@ export const NO_MODEL = "The model is missing: run npm run model.";
 /** Has the model's name and dimension, but matches words. */
 export const standInModel: TextEmbedder = {
   name: "minilm",
+  dimension: MODEL_DIMENSION,
   embed: async (text) => {
-    const vector = new Float32Array(EMBEDDERS.minilm.dimension);
-    vector.set((await lexicalEmbedder.embed(text)).vector);
+    const vector = new Float32Array(MODEL_DIMENSION);
+    vector.set((await legacyLexicalEmbedder.embed(text)).vector);
     return { vector, isTruncated: text.length > 1_000 };
   },
 };

@@ -2,7 +2,8 @@
 import type { ShopEmbedding } from "../../model/protocol/config/config.ts";
 import { type DatasetName, findTextEmbedder, isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { EmbeddingResult } from "../embeddings/embedding.ts";
-import { embedText, embedWeighted, type WeightedText } from "../embeddings/lexicalEmbedder.ts";
+import { embedText, embedWeighted, lexicalDimension, type WeightedText } from "../embeddings/lexicalEmbedder.ts";
+import { embedWords } from "../embeddings/wordEmbedder.ts";
 import { embedSemantic } from "../wordVectors/semanticEmbedder.ts";
 import { embedColour } from "./colours.ts";
 import { weightedProductTexts } from "./productTexts.ts";
@@ -27,7 +28,7 @@ function embedParts(parts: readonly WeightedText[], embedding: ShopEmbedding | u
 export function embedQuery(dataset: DatasetName, text: string, embedding?: ShopEmbedding): EmbeddingResult {
   if (isImportedDataset(dataset)) {
     const embedder = findTextEmbedder(dataset);
-    if (embedder === "lexical") return embedText(text);
+    if (embedder === "lexical") return dataset.dimension === lexicalDimension ? embedText(text) : embedWords(text);
     return { ok: false, message: embedder === undefined ? NO_EMBEDDING_MODEL_MESSAGE : ASYNCHRONOUS_MODEL_MESSAGE };
   }
   switch (dataset) {

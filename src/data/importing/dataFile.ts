@@ -54,7 +54,7 @@ async function readTable(name: string, bytes: Uint8Array, parseOptions: VectorRe
     dimension,
     ...pickParseOptions(parseOptions),
   };
-  const { columnSummary, columns, notes, doubt } = readResult;
+  const { columnSummary, columns, notes, doubt, columnSamples } = readResult;
   return {
     ok: true,
     table: { data, ...content },
@@ -63,5 +63,6 @@ async function readTable(name: string, bytes: Uint8Array, parseOptions: VectorRe
     ...(columns === undefined ? {} : { columns }),
     ...(notes === undefined ? {} : { notes }),
     ...(doubt === undefined ? {} : { doubt }),
+    ...(columnSamples === undefined ? {} : { columnSamples }),
   };
 }

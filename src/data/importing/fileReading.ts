@@ -5,6 +5,7 @@ import type { HashText } from "../../base/hash.ts";
 import type { ParseOptions } from "../../model/protocol/dataset.ts";
 import type { LoadedTable } from "../datasets/loadedDatasets.ts";
 import type { EmbeddingDoubt, ReadProblem } from "../readers/vectorTable.ts";
+import type { ColumnSample } from "../texts/recognition.ts";
 import type { TextFile } from "../texts/textFile.ts";
 
 /**
@@ -22,6 +23,7 @@ export type DataFileResult =
       /** Sentences on guesses about the file, and on parts that were omitted. */
       readonly notes?: readonly string[];
       readonly doubt?: EmbeddingDoubt;
+      readonly columnSamples?: readonly ColumnSample[];
     }
   | { readonly ok: false; readonly problem: ReadProblem };
 

@@ -3,8 +3,8 @@
 import { digestOfBytes } from "../datasets/digests.ts";
 import { readTexts, surveyTexts } from "../readers/readTexts.ts";
 import type { VectorReadOptions } from "../readers/vectorTable.ts";
-import { hasWords } from "../texts/textEmbedder.ts";
-import { toTextFile } from "../texts/textFile.ts";
+import { findEmbedderDimension, hasWords } from "../texts/textEmbedder.ts";
+import { CURRENT_TEXT_VERSION, toTextFile } from "../texts/textFile.ts";
 import { readDataFile } from "./dataFile.ts";
 import { baseName, type DataFileOptions, type ImportResult } from "./fileReading.ts";
 import { pickParseOptions } from "./parseOptions.ts";
@@ -22,8 +22,8 @@ function findRequestedContent(options: ImportOptions): DataFileOptions["content"
 }
 
 async function readTextFile(name: string, bytes: Uint8Array, options: ImportOptions): Promise<ImportResult> {
-  const { idColumn, separator, encoding, queries, onProgress } = options;
-  const parseOptions = { idColumn, separator, encoding, sample: queries ? undefined : options.sample };
+  const { idColumn, separator, encoding, queries, onProgress, textVersion = CURRENT_TEXT_VERSION } = options;
+  const parseOptions = { idColumn, separator, encoding, textVersion, sample: queries ? undefined : options.sample };
   const readResult = await readTexts(name, bytes, {
     ...parseOptions,
     textColumn: options.textColumn,
@@ -40,15 +40,19 @@ async function readTextFile(name: string, bytes: Uint8Array, options: ImportOpti
 function readSavedFile(
   name: string,
   bytes: Uint8Array,
-  { content, embedder, onProgress }: ImportOptions,
+  { content, embedder, textVersion, onProgress }: ImportOptions,
 ): ImportResult {
   const readResult = readSavedVectors(name, bytes, onProgress);
   if (!readResult.ok || content === "vectors") return readResult;
-  const isOther = embedder !== undefined && embedder !== readResult.table.data.queryEmbedder;
+  const { data } = readResult.table;
+  const isOther =
+    embedder !== undefined &&
+    (embedder !== data.queryEmbedder ||
+      (textVersion !== undefined && findEmbedderDimension(embedder, { textVersion }) !== data.dimension));
   if (!isOther && content !== "texts") return readResult;
   const empty = readResult.table.texts.findIndex((text) => !hasWords(text));
   if (empty >= 0) return { ok: false, problem: { message: `Row ${empty + 1} has no text to embed: remove that row.` } };
-  return { ok: true, textFile: toTextFile(readResult.table) };
+  return { ok: true, textFile: toTextFile({ ...readResult.table, data: { ...data, textVersion } }) };
 }
 
 /** Unless the options decide, a file with an embedding is read as vectors. If the embedding is damaged, it is refused. */

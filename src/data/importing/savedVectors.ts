@@ -6,8 +6,8 @@ import { type EmbedderName, findTextEmbedder } from "../../model/protocol/datase
 import { digestOfBytes, digestOfTable } from "../datasets/digests.ts";
 import type { LoadedTable } from "../datasets/loadedDatasets.ts";
 import { tryNormalize } from "../embeddings/embedding.ts";
-import { MAX_DIMENSION, rowsThatFit } from "../readers/vectorTable.ts";
-import { EMBEDDERS } from "../texts/textEmbedder.ts";
+import { MAX_DIMENSION, MAX_ROWS, rowsThatFit } from "../readers/vectorTable.ts";
+import { EMBEDDERS, findEmbedderDimension } from "../texts/textEmbedder.ts";
 import { baseName, type DataFileResult } from "./fileReading.ts";
 
 /** The first field of each line. It also identifies the format. */
@@ -80,10 +80,13 @@ function parseRow(line: string): SavedRow | string {
 
 function findConflict(row: SavedRow, earlierRows: ReadonlyMap<string, SavedRow>): string | undefined {
   const [firstRow = row] = earlierRows.values();
-  const dimension = firstRow.embedder === null ? firstRow.vector.length : EMBEDDERS[firstRow.embedder].dimension;
-  if (row.embedder !== firstRow.embedder) return "names another embedder than the first line";
+  const { embedder, vector } = firstRow;
+  const dimension = embedder === null ? vector.length : findEmbedderDimension(embedder, { dimension: vector.length });
+  // Whatever could be embedded can be opened again, even if it has more numbers than a file of vectors may have.
+  const maxRows = embedder === null ? rowsThatFit(dimension) : MAX_ROWS;
+  if (row.embedder !== embedder) return "names another embedder than the first line";
   if (row.vector.length !== dimension) return `has ${row.vector.length} numbers instead of ${dimension}`;
-  if (earlierRows.size >= rowsThatFit(dimension)) return `exceeds the limit of ${rowsThatFit(dimension)} rows`;
+  if (earlierRows.size >= maxRows) return `exceeds the limit of ${maxRows} rows`;
   return earlierRows.has(row.id) ? "repeats an earlier id" : undefined;
 }
 

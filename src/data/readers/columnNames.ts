@@ -112,6 +112,17 @@ export const BODY_NAMES = [
   ...["antwort", "beschreibung", "réponse", "respuesta", "descripción", "value"],
 ];
 
+/** Names of columns with the questions that a column of answers belongs to, most likely first. */
+export const QUESTION_NAMES = [
+  ...["question", "q", "query", "prompt", "instruction", "pattern", "utterance", "phrase", "example", "input", "text"],
+  ...["frage", "pregunta", "问题", "問題", "问", "質問", "คำถาม", "질문"],
+];
+
+export const ANSWER_NAMES = [
+  ...["answer", "a", "response", "reply", "replies"],
+  ...["antwort", "réponse", "respuesta", "答案", "回答", "答", "คำตอบ", "답변"],
+];
+
 /** Matches the words in names of prices, ratings and other quantities. */
 const QUANTITY_WORD =
   /^(?:price|cost|rating|star|stock|quantity|qty|amount|discount|credit|year|age|vote|view|size|lat|latitude|location|geo|time|hour|date|isbn|qid|phone|preis|prix|precio)s?$/;

@@ -7,3 +7,6 @@ export const BINARY_EXTENSION = /^(?:np[yz]|[fb]vecs|(?:f|f16|u8|i8)bin|parquet|
 export function fileExtension(name: string): string {
   return /\.([^./\\]+)$/.exec(name)?.[1]?.toLowerCase() ?? "";
 }
+
+export const TABLE_EXTENSION = /^(?:[cpt]sv|tab)$/;
+export const MARKDOWN_EXTENSION = /^(?:md|mdx|markdown)$/;

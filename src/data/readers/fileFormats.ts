@@ -5,14 +5,14 @@ import { arrowSheet } from "./arrow.ts";
 import { readBin, readVecs } from "./benchmarkFormats.ts";
 import { decodeLatin1, hasSignature, textStart } from "./bytes.ts";
 import { asUtf8, isBinary } from "./encoding.ts";
-import { fileExtension } from "./fileExtension.ts";
+import { fileExtension, MARKDOWN_EXTENSION } from "./fileExtension.ts";
 import { GZIP_SIGNATURE, unpackGzip } from "./gzip.ts";
 import { readNpy } from "./npy.ts";
 import { readNpzSheets } from "./npz.ts";
 import { parquetSheet } from "./parquet.ts";
 import type { Sheet } from "./sheet.ts";
 import { readSqlDumpSheets } from "./sqlDump.ts";
-import { detectUnsupportedFormat } from "./unsupportedFormats.ts";
+import { CHROMA_ADVICE, detectUnsupportedFormat } from "./unsupportedFormats.ts";
 import {
   firstErrorLine,
   type ReadResult,
@@ -22,11 +22,13 @@ import {
   type VectorReadOptions,
 } from "./vectorTable.ts";
 
+type Sheets = readonly Sheet[];
+
 /** The steps in which reading vectors differs from reading texts. */
 export interface ContentReader<Result> {
   readonly kind: "vectors" | "texts";
   /** Finds the tables in UTF-8 text. `extension` is the file's extension. */
-  findSheets(text: Uint8Array, extension: string, choices: VectorReadOptions): readonly Sheet[];
+  findSheets(text: Uint8Array, extension: string, choices: VectorReadOptions): Sheets | Promise<Sheets>;
   readSheets(sheets: readonly Sheet[], choices: VectorReadOptions): Promise<Result>;
   /** Handles a format that has no sheets. */
   readMatrix(readTable: () => ReadTable | Promise<ReadTable>): Promise<Result>;
@@ -86,6 +88,17 @@ export function readBeginning(text: Uint8Array): string {
 
 const EXPORT_ADVICE = "export it as CSV, JSON, an SQL dump, NumPy, Parquet, Arrow, .fvecs or .fbin";
 
+function adviseOnFormat(format: string): string {
+  if (format.includes("RTF")) return "save it as plain text.";
+  return format.includes("SQLite") ? `${EXPORT_ADVICE}. ${CHROMA_ADVICE}` : `${EXPORT_ADVICE}.`;
+}
+
+/** Lines such as "Q: When?" look like YAML, and Markdown may begin with HTML or with a block of code. */
+function mayBeProse(format: string, extension: string): boolean {
+  if (MARKDOWN_EXTENSION.test(extension)) return /YAML|web page|Markdown/.test(format);
+  return format === "YAML" && extension === "txt";
+}
+
 async function read<Result>(
   name: string,
   bytes: Uint8Array,
@@ -100,14 +113,12 @@ async function read<Result>(
     return readerByExtension(bytes, choices, content);
   if (hasSignature(bytes, GZIP_SIGNATURE)) return read(...unpackGzip(name, bytes), choices, content);
   const foreign = detectUnsupportedFormat(bytes);
-  // Lines such as "Q: When?" look like YAML.
-  const isProse = foreign === "YAML" && content.kind === "texts" && extension === "txt";
-  const advice = foreign?.includes("RTF") ? "save it as plain text" : EXPORT_ADVICE;
-  if (foreign !== undefined && !isProse) rejectFile(`The file is ${foreign}, which cannot be read: ${advice}.`);
+  if (foreign !== undefined && !(content.kind === "texts" && mayBeProse(foreign, extension)))
+    rejectFile(`The file is ${foreign}, which cannot be read: ${adviseOnFormat(foreign)}`);
   const [, readerBySignature] = READERS_BY_SIGNATURE.find(([signature]) => hasSignature(bytes, signature)) ?? [];
   if (readerBySignature !== undefined) return readerBySignature(bytes, choices, content);
   if (!isBinary(bytes, choices))
-    return content.readSheets(content.findSheets(asUtf8(bytes, choices), extension, choices), choices);
+    return content.readSheets(await content.findSheets(asUtf8(bytes, choices), extension, choices), choices);
   if (readerByExtension !== undefined) return readerByExtension(bytes, choices, content);
   // The texts in a dump of MySQL may be bytes.
   const sheets =

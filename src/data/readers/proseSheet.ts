@@ -16,15 +16,15 @@ import {
   visitRecords,
   withDecimalPoint,
 } from "./dialectDetection.ts";
+import { TABLE_EXTENSION } from "./fileExtension.ts";
 import { readPreamble } from "./headerDetection.ts";
-import { countFilled, detectProseLayout, type ProseLayout } from "./proseLayout.ts";
+import { countFilled, detectProseLayout, findSpacelessHeader, type ProseLayout } from "./proseLayout.ts";
 import { type RowSink, SAMPLE_ROWS, type Sheet } from "./sheet.ts";
 import { formatCountedNoun, formatRowLocation, rejectFile, type VectorReadOptions } from "./vectorTable.ts";
 
 const [CARRIAGE_RETURN, QUOTE] = [13, 34];
 /** A separator that texts do not contain, so that each record is one cell. */
 const NO_SEPARATOR = "\x1f";
-const TABLE_EXTENSION = /^(?:[cpt]sv|tab)$/;
 /** Without a usual header, this share of the rows must have the same number of cells. */
 const MIN_EVENNESS = 0.6;
 
@@ -192,7 +192,11 @@ export function readProseSheet(file: Uint8Array, extension: string, choices: Vec
     extension,
     (choices.queries ? undefined : choices.separator) ?? separator,
   );
-  const trial = applyNamedColumns(dialectTrial, choices);
+  const lacksHeader = dialectTrial.header === undefined && choices.textVersion !== 1;
+  const trial = applyNamedColumns(
+    { ...dialectTrial, ...(lacksHeader && findSpacelessHeader(dialectTrial.rows)) },
+    choices,
+  );
   const { header, width, rows, titles } = trial;
   const body = rows.slice(titles + Number(header !== undefined));
   const sample = haveDecimalCommas(body) ? body.map((row) => row.map(withDecimalPoint)) : body;

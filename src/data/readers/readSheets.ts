@@ -3,6 +3,7 @@
 import { isMissing, parseCellNumber, quoteCell } from "./cellParsing.ts";
 import { cellLabel, cellNumber, describeCell, isNumeric, isPresentVector, parseCellVector } from "./cellValues.ts";
 import { decideColumns, rejectUnknownColumn, surveySheet } from "./columnDetection.ts";
+import { sampleOtherColumns } from "./columnSamples.ts";
 import { describeDoubtedColumns, looksLikeEmbedding } from "./embeddingDetection.ts";
 import { decideLegacyColumns } from "./legacyColumnDetection.ts";
 import { findSanityWarnings } from "./sanityWarnings.ts";
@@ -139,7 +140,10 @@ export async function readSheets(sheets: readonly Sheet[], choices: VectorReadOp
   const survey = surveys.find(({ sheet }) => sheet === detection.sheet) ?? surveySheet(detection.sheet, choices);
   const decision = applyTextColumn(detection, survey, choices);
   try {
-    const table = await readRows(decision, choices);
+    const table = {
+      ...(await readRows(decision, choices)),
+      columnSamples: sampleOtherColumns(survey, decision, choices),
+    };
     if (choices.vectorColumns !== undefined || looksLikeEmbedding(survey, decision.vector)) return table;
     return { ...table, doubt: { message: describeDoubtedColumns(decision.vector), textColumn: undefined } };
   } catch (error) {

@@ -2,22 +2,18 @@
 import type { TextFile } from "../texts/textFile.ts";
 import { formatColumnNames, isMissing, quoteCell } from "./cellParsing.ts";
 import { findRequestedIdColumn, rejectUnknownColumn, surveySheet } from "./columnDetection.ts";
+import { readDocumentSheet } from "./documentSheet.ts";
 import { holdsRowsOfNumbers, looksLikeEmbedding, suggestsVectors } from "./embeddingDetection.ts";
-import { BINARY_EXTENSION } from "./fileExtension.ts";
+import { BINARY_EXTENSION, TABLE_EXTENSION } from "./fileExtension.ts";
 import { type ContentReader, readBeginning, readFileContent } from "./fileFormats.ts";
+import { findGroupedPaths } from "./jsonGroups.ts";
 import { readJsonSheets } from "./jsonTables.ts";
 import { findTextPaths } from "./jsonTextPaths.ts";
 import { readProseSheet } from "./proseSheet.ts";
 import type { Sheet, SheetColumn, SheetSurvey } from "./sheet.ts";
 import { readSqlDumpSheets } from "./sqlDump.ts";
-import {
-  findTextColumns,
-  formatTextColumns,
-  guessTextColumns,
-  guessTextIdColumn,
-  isPlainList,
-  measureText,
-} from "./textColumns.ts";
+import { guessTextColumns, guessTextIdColumn } from "./textColumnRules.ts";
+import { findTextColumns, formatTextColumns, isPlainList, measureText } from "./textColumns.ts";
 import { readTextRows } from "./textRows.ts";
 import { findVectorCandidates, rowColumns, type VectorCandidate } from "./vectorColumns.ts";
 import { type ReadResult, rejectFile, type VectorReadOptions } from "./vectorTable.ts";
@@ -46,13 +42,24 @@ function rejectVectorFormat(): never {
   rejectFile("No texts can be read from this file: it holds only vectors, or it is damaged.");
 }
 
+/** A query file has one query on each line, and a user who names a separator or a column has a table. */
+function mayBeDocument(extension: string, { textVersion, queries, separator, textColumn }: VectorReadOptions): boolean {
+  const isTable = TABLE_EXTENSION.test(extension) || extension === "sql" || (separator ?? textColumn) !== undefined;
+  return textVersion !== 1 && !queries && !isTable;
+}
+
 const TEXT_FORMATS: Omit<ContentReader<never>, "readSheets"> = {
   kind: "texts",
-  findSheets(text, extension, choices) {
+  async findSheets(text, extension, choices) {
     if (BINARY_EXTENSION.test(extension) || extension === "vec") rejectVectorFormat();
     const prefix = readBeginning(text);
     if (/json/.test(extension) || SURELY_JSON.test(prefix))
-      return readJsonSheets(text, choices, extension, findTextPaths);
+      return readJsonSheets(text, choices, extension, (value) => [
+        ...findTextPaths(value),
+        ...(choices.textVersion === 1 ? [] : findGroupedPaths(value)),
+      ]);
+    const documentSheet = mayBeDocument(extension, choices) ? await readDocumentSheet(text, extension) : undefined;
+    if (documentSheet !== undefined) return [documentSheet];
     const dump = extension === "sql" || SURELY_SQL.test(prefix) ? readSqlDumpSheets(text) : undefined;
     return dump ?? [readProseSheet(text, extension, choices)];
   },
@@ -60,7 +67,7 @@ const TEXT_FORMATS: Omit<ContentReader<never>, "readSheets"> = {
 };
 
 function findNumbers(survey: SheetSurvey): readonly VectorCandidate[] {
-  return findVectorCandidates(survey, guessTextIdColumn(survey));
+  return findVectorCandidates(survey, guessTextIdColumn(survey, {}));
 }
 
 function hasEmbedding(survey: SheetSurvey): boolean {
@@ -85,17 +92,27 @@ function formatTableName({ sheet }: SheetSurvey): string {
   return sheet.path?.join(".") ?? "";
 }
 
-/** Takes the table with the most text, among those that have the user's columns. */
+/** True if a table holds the chosen one, as categories do, or supplies some of its columns, as Chroma's "ids" do. */
+function isPartOf({ sheet: chosen }: SheetSurvey, { sheet: { path = [] } }: SheetSurvey): boolean {
+  const suppliesColumns = chosen.fields?.some(({ origin, names }) => origin === "beside" && names[0] === path.at(-1));
+  return suppliesColumns === true || (chosen.isGrouped === true && path[0] === chosen.path?.[0]);
+}
+
+/** Takes the items of groups, or else the table with the most text, among those that have the user's columns. */
 function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): TextChoice {
   const { textColumn: requestedColumn, queries } = choices;
   const surveys = sheets
     .filter(({ sample }) => sample.length > 0)
     .map((sheet) => surveySheet(sheet, {}))
-    .toSorted((a, b) => estimateTextSize(b) - estimateTextSize(a));
+    .toSorted(
+      (a, b) =>
+        Number(b.sheet.isGrouped === true) - Number(a.sheet.isGrouped === true) ||
+        estimateTextSize(b) - estimateTextSize(a),
+    );
   if (surveys.length === 0) rejectFile("The file has no rows.");
   const chooseBy = (find: (survey: SheetSurvey) => readonly SheetColumn[] | undefined) =>
     surveys.map((survey) => ({ survey, columns: find(survey) ?? [] })).filter(({ columns }) => columns.length > 0);
-  const guesses = chooseBy(guessTextColumns);
+  const guesses = chooseBy((survey) => guessTextColumns(survey, choices));
   const [requested] =
     requestedColumn === undefined ? [] : chooseBy((survey) => findTextColumns(survey, requestedColumn, choices));
   // The option describes the data file, so a query file need not match it.
@@ -109,7 +126,8 @@ function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): Text
   }
   const { survey, columns } =
     requested ?? guesses[0] ?? rejectFile("No texts were found: the first rows have only ids, numbers or empty cells.");
-  const names = new Set(guesses.map((guess) => formatTableName(guess.survey)));
+  const otherGuesses = guesses.filter((guess) => !isPartOf(survey, guess.survey));
+  const names = new Set(otherGuesses.map((guess) => formatTableName(guess.survey)));
   // The same names could find other columns in a larger table.
   const columnText = survey === surveys[0] ? formatTextColumns(survey, columns, choices) : undefined;
   return {
@@ -124,7 +142,7 @@ function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): Text
 function chooseIds(survey: SheetSurvey, choices: VectorReadOptions): SheetColumn | undefined {
   const { idColumn, queries } = choices;
   if (queries) return undefined;
-  if (idColumn === undefined) return guessTextIdColumn(survey);
+  if (idColumn === undefined) return guessTextIdColumn(survey, choices);
   return findRequestedIdColumn(survey, idColumn, choices) ?? rejectUnknownColumn("id-column", idColumn, [survey]);
 }
 
@@ -132,7 +150,7 @@ function chooseIds(survey: SheetSurvey, choices: VectorReadOptions): SheetColumn
 function describeChoice({ survey, columns, otherTables }: TextChoice, id: SheetColumn | undefined): string {
   const describe = ({ index, name }: SheetColumn): string => (name ? quoteCell(name) : `column ${index + 1}`);
   const texts = isPlainList(survey)
-    ? `each ${survey.sheet.fields ? "string" : "line"}`
+    ? `each ${survey.sheet.documentRow ?? (survey.sheet.fields ? "string" : "line")}`
     : columns.map(describe).join(" and ");
   const table = otherTables.length > 0 && formatTableName(survey);
   return `Ids: ${id ? describe(id) : "row numbers"}. Embedded texts: ${texts}${table ? ` of ${quoteCell(table)}` : ""}.`;
@@ -171,6 +189,7 @@ async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptio
     columns: survey.sheet.header?.filter(Boolean) ?? [],
     notes: [
       ...notes,
+      survey.sheet.isGrouped === true && "The names and descriptions of the groups are not embedded.",
       otherTables.length > 0 && `Other tables with texts are left out: ${formatColumnNames(otherTables)}.`,
       ...(choices.queries ? [] : describeUnusedColumns(choice, id)),
     ].filter((note) => note !== false),

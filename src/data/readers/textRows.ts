@@ -61,7 +61,11 @@ export async function readTextRows(
   id: SheetColumn | undefined,
   readOptions: VectorReadOptions,
 ): Promise<TextRows> {
-  const { sample, idColumn, onProgress, queries } = readOptions;
+  const { sample, idColumn, onProgress, queries, textVersion } = readOptions;
+  // A document's markup is gone already, and what looks like markup there is an example of code.
+  const keepsMarkup = textVersion === 1 || sheet.documentRow !== undefined;
+  const removeMarkup = keepsMarkup ? undefined : (await import("./visibleText.ts")).removeMarkup;
+  let markupCount = 0;
   const unreadable: string[] = [];
   const rows: TextRow[] = [];
   let [skippedCount, firstSkipped, characters, exceedsLimit] = [0, "", 0, false];
@@ -94,7 +98,8 @@ export async function readTextRows(
     addRow(cells, progress, line) {
       if (table.skipsNextRow()) return;
       if (table.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(progress);
-      const [location, text] = [formatRowLocation(table.rows + 1, line), joinTextCells(cells, columns)];
+      const [location, text] = [formatRowLocation(table.rows + 1, line), joinTextCells(cells, columns, removeMarkup)];
+      if (text !== joinTextCells(cells, columns)) markupCount += 1;
       for (const { index } of columns)
         if (readCellText(cells[index]) === undefined) unreadable.push(location.toLowerCase());
       if (!hasWords(text)) return table.leaveOut(queries && line ? `Line ${line}` : location);
@@ -115,6 +120,7 @@ export async function readTextRows(
     skippedCount > 0 && describeSkippedRows("without text", skippedCount, firstSkipped),
     unreadable.length > 0 &&
       `${formatCountedNoun(unreadable.length, "cell")} could not be read as text, first in ${unreadable[0]}. Use a string or a list of strings.`,
+    markupCount > 0 && `HTML markup was removed from ${formatCountedNoun(markupCount, "row")}.`,
     idProblem && `${idProblem}, so it is not used for ids. Rows are numbered from 0.`,
     sheet.width > 1 &&
       /^(?:grand )?(?:totals?|sum):?$/i.test(rows.at(-1)?.text ?? "") &&

@@ -4,6 +4,10 @@
 /** Number of bytes that tell the format of a file. */
 const SNIFF_BYTES = 1_024;
 
+/** Chroma keeps a collection in a folder, with the texts in an SQLite database and the vectors in an index beside it. */
+export const CHROMA_ADVICE =
+  'To export a Chroma collection, run this in Python and open collection.json: json.dump(collection.get(include=["documents", "metadatas", "embeddings"]), open("collection.json", "w"), default=lambda array: array.tolist())';
+
 /** The first bytes of a file as a text, with one character for each byte. */
 export function readFilePrefix(bytes: Uint8Array): string {
   return String.fromCharCode(...bytes.subarray(0, SNIFF_BYTES));

@@ -1,10 +1,11 @@
 /** The options, results, size limits and errors shared by all vector file readers. */
 import type { ParseOptions, RowSample } from "../../model/protocol/dataset.ts";
+import type { ColumnSample } from "../texts/recognition.ts";
 
 /** Maximum number of rows in a loaded file. */
 export const MAX_ROWS = 50_000;
 export const MAX_DIMENSION = 4_096;
-/** Limit on rows times dimension. A browser tab holds each value several times. */
+/** Limit on rows times dimension in a file of vectors. A browser tab holds each value several times. */
 export const MAX_TOTAL_VALUES = MAX_ROWS * 384;
 
 /** The vectors of a file, in its order. */
@@ -55,6 +56,8 @@ export interface ReadTable {
   /** Sentences about guesses and rows that were omitted, for the preview or standard error. */
   readonly notes?: readonly string[] | undefined;
   readonly doubt?: EmbeddingDoubt;
+  /** The columns from which the vectors may have been computed, unless the user has chosen one. */
+  readonly columnSamples?: readonly ColumnSample[] | undefined;
 }
 
 /** Either a complete table or a problem. A file is never read in part. */

@@ -1,7 +1,7 @@
 /** What the page asks of the worker that embeds texts. A method that fails rejects with a sentence for the user. */
 import type { EmbedderName } from "../../model/protocol/dataset.ts";
 import type { LoadedTable } from "../datasets/loadedDatasets.ts";
-import type { Recognition, RecognitionSample } from "./recognition.ts";
+import type { ColumnSample, Recognition } from "./recognition.ts";
 import type { TextEmbedding } from "./textEmbedder.ts";
 import type { EmbeddedFile, TextFile } from "./textFile.ts";
 
@@ -21,7 +21,7 @@ export interface EmbeddingApi {
   embedFile(file: TextFile, embedder: EmbedderName, onProgress: OnEmbeddingProgress): Promise<EmbeddedFile>;
   saveWithVectors(table: LoadedTable): Promise<{ readonly name: string; readonly blob: Blob }>;
   embedWithModel(text: string): Promise<TextEmbedding>;
-  recognize(samples: readonly RecognitionSample[], onProgress: OnEmbeddingProgress): Promise<Recognition>;
+  recognize(columns: readonly ColumnSample[], onProgress: OnEmbeddingProgress): Promise<Recognition>;
 }
 
 export interface EmbeddingService extends EmbeddingApi {

@@ -1,40 +1,64 @@
-/** Finds out whether an embedder made a file's vectors, by embedding three of the file's texts again. */
-import { EMBEDDERS, hasWords, type TextEmbedder } from "./textEmbedder.ts";
+/** Finds out whether an embedder made a file's vectors, by embedding three texts of each column again. */
+import type { LoadedTable } from "../datasets/loadedDatasets.ts";
+import { hasWords, type TextEmbedder } from "./textEmbedder.ts";
 
 /** The quantised model agrees with sentence-transformers to about 0.99. */
 const MIN_RECOGNITION_COSINE = 0.95;
 
-export interface RecognitionSample {
+interface SampleRow {
   readonly text: string;
   /** Has unit length. */
   readonly vector: Float32Array;
 }
 
+export interface ColumnSample {
+  /** Undefined for the texts that the table already has. */
+  readonly textColumn: string | undefined;
+  readonly rows: readonly SampleRow[];
+}
+
 export interface Recognition {
   readonly isRecognized: boolean;
-  /** The median cosine between the file's vectors and the embedder's. */
+  /** The median cosine between the file's vectors and the embedder's, in the column that agrees best. */
   readonly cosine: number;
+  readonly textColumn: string | undefined;
 }
 
-/** Returns the first, the middle and the last of the rows that have a text, or none if no row has a text. */
-export function pickRecognitionSamples(texts: readonly string[], vectors: Float32Array): readonly RecognitionSample[] {
-  const dimension = vectors.length / texts.length;
-  const rows = [...texts.keys()].filter((row) => hasWords(texts[row] ?? ""));
-  return [rows[0], rows[rows.length >> 1], rows.at(-1)]
+/** Takes the first, the middle and the last of the rows that have a text, or none if no row has a text. */
+export function sampleColumn(textColumn: string | undefined, allRows: readonly SampleRow[]): ColumnSample {
+  const filledRows = allRows.filter(({ text }) => hasWords(text));
+  const rows = [filledRows[0], filledRows[filledRows.length >> 1], filledRows.at(-1)]
     .filter((row) => row !== undefined)
-    .map((row) => ({ text: texts[row] ?? "", vector: vectors.slice(row * dimension, (row + 1) * dimension) }));
+    // A view would take the whole table with it to another thread.
+    .map(({ text, vector }) => ({ text, vector: vector.slice() }));
+  return { textColumn, rows };
 }
 
-export async function recognizeVectors(
-  embedder: TextEmbedder,
-  samples: readonly RecognitionSample[],
-): Promise<Recognition> {
-  const cosines: number[] = [];
-  for (const { text, vector } of samples) {
-    if (vector.length !== EMBEDDERS[embedder.name].dimension) continue;
-    const computedVector = (await embedder.embed(text)).vector;
-    cosines.push(computedVector.reduce((sum, value, index) => sum + value * (vector[index] ?? 0), 0));
+/** The table's own texts come first. Empty if the file has no texts at all. */
+export function listColumnSamples(
+  { data: { dimension }, texts, vectors }: LoadedTable,
+  otherColumns: readonly ColumnSample[] = [],
+): readonly ColumnSample[] {
+  const ownRows = texts.map((text, row) => ({
+    text,
+    vector: vectors.subarray(row * dimension, (row + 1) * dimension),
+  }));
+  return [sampleColumn(undefined, ownRows), ...otherColumns].filter(({ rows }) => rows.length > 0);
+}
+
+/** Stops at the first column whose texts give the file's vectors. */
+export async function recognizeVectors(embedder: TextEmbedder, columns: readonly ColumnSample[]): Promise<Recognition> {
+  let best: Recognition | undefined;
+  for (const { textColumn, rows } of columns) {
+    const cosines: number[] = [];
+    for (const { text, vector } of rows) {
+      if (vector.length !== embedder.dimension) continue;
+      const computedVector = (await embedder.embed(text)).vector;
+      cosines.push(computedVector.reduce((sum, value, index) => sum + value * (vector[index] ?? 0), 0));
+    }
+    const cosine = cosines.sort((a, b) => a - b)[cosines.length >> 1] ?? 0;
+    if (cosine >= MIN_RECOGNITION_COSINE) return { isRecognized: true, cosine, textColumn };
+    if (best === undefined || cosine > best.cosine) best = { isRecognized: false, cosine, textColumn: undefined };
   }
-  const cosine = cosines.sort((a, b) => a - b)[cosines.length >> 1] ?? 0;
-  return { isRecognized: cosine >= MIN_RECOGNITION_COSINE, cosine };
+  return best ?? { isRecognized: false, cosine: 0, textColumn: undefined };
 }

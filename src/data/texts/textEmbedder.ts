@@ -1,11 +1,15 @@
 /** What the embedders of users' texts have in common. They run outside the simulation, which sees only vectors. */
-import type { EmbedderName } from "../../model/protocol/dataset.ts";
+import type { EmbedderName, RequiredDataset } from "../../model/protocol/dataset.ts";
+import type { EmbeddingResult } from "../embeddings/embedding.ts";
 import { embedText, lexicalDimension } from "../embeddings/lexicalEmbedder.ts";
+import { embedWords, WORD_DIMENSION } from "../embeddings/wordEmbedder.ts";
 
 export const EMBEDDERS = {
-  minilm: { label: "all-MiniLM-L6-v2", dimension: 384 },
-  lexical: { label: "the lexical embedder", dimension: lexicalDimension },
-} as const satisfies Record<EmbedderName, { readonly label: string; readonly dimension: number }>;
+  minilm: { label: "all-MiniLM-L6-v2" },
+  lexical: { label: "the lexical embedder" },
+} as const satisfies Record<EmbedderName, { readonly label: string }>;
+
+export const MODEL_DIMENSION = 384;
 
 export interface TextEmbedding {
   /** Has unit length. */
@@ -16,6 +20,7 @@ export interface TextEmbedding {
 
 export interface TextEmbedder {
   readonly name: EmbedderName;
+  readonly dimension: number;
   /** The text must pass {@link hasWords}. Wait for one call before making the next. */
   embed(text: string): Promise<TextEmbedding>;
 }
@@ -25,11 +30,29 @@ export function hasWords(text: string): boolean {
   return /[\p{L}\p{N}]/u.test(text.normalize("NFKC"));
 }
 
-export const lexicalEmbedder: TextEmbedder = {
-  name: "lexical",
-  async embed(text: string): Promise<TextEmbedding> {
-    const embeddingResult = embedText(text);
-    if (!embeddingResult.ok) throw new Error(embeddingResult.message);
-    return { vector: embeddingResult.vector, isTruncated: false };
-  },
-};
+function createLexicalEmbedder(dimension: number, embed: (text: string) => EmbeddingResult): TextEmbedder {
+  return {
+    name: "lexical",
+    dimension,
+    async embed(text: string): Promise<TextEmbedding> {
+      const embeddingResult = embed(text);
+      if (!embeddingResult.ok) throw new Error(embeddingResult.message);
+      return { vector: embeddingResult.vector, isTruncated: false };
+    },
+  };
+}
+
+export const lexicalEmbedder = createLexicalEmbedder(WORD_DIMENSION, embedWords);
+export const legacyLexicalEmbedder = createLexicalEmbedder(lexicalDimension, embedText);
+
+/** Texts that are yet to be embedded name a version. Existing vectors show theirs by their dimension. */
+export type EmbedderTarget = Pick<RequiredDataset, "textVersion" | "dimension">;
+
+export function chooseLexicalEmbedder({ textVersion, dimension }: EmbedderTarget): TextEmbedder {
+  const isLegacy = dimension === undefined ? textVersion === 1 : dimension === lexicalDimension;
+  return isLegacy ? legacyLexicalEmbedder : lexicalEmbedder;
+}
+
+export function findEmbedderDimension(name: EmbedderName, target: EmbedderTarget): number {
+  return name === "minilm" ? MODEL_DIMENSION : chooseLexicalEmbedder(target).dimension;
+}

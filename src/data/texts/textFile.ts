@@ -2,7 +2,9 @@
 import type { ImportedDataset, ParseOptions } from "../../model/protocol/dataset.ts";
 import { digestOfTable } from "../datasets/digests.ts";
 import type { LoadedTable } from "../datasets/loadedDatasets.ts";
-import { EMBEDDERS, type TextEmbedder } from "./textEmbedder.ts";
+import type { TextEmbedder } from "./textEmbedder.ts";
+
+export const CURRENT_TEXT_VERSION = 2;
 
 export interface TextFile {
   /** The file, and the choices that read it in the same way again. They name the text column, if it has a name. */
@@ -21,7 +23,7 @@ export interface TextFile {
 export function toTextFile({ data, ids, texts }: LoadedTable): TextFile {
   const { digest, rows, dimension, embedder, queryEmbedder, ...source } = data;
   return {
-    source,
+    source: { ...source, textVersion: source.textVersion ?? (embedder === undefined ? CURRENT_TEXT_VERSION : 1) },
     ids,
     texts,
     columnSummary: "The texts are embedded again, as they are in the file.",
@@ -42,7 +44,7 @@ export async function embedTextFile(
   embedder: TextEmbedder,
   onProgress?: (doneCount: number) => void,
 ): Promise<EmbeddedFile> {
-  const { dimension } = EMBEDDERS[embedder.name];
+  const { dimension } = embedder;
   const vectors = new Float32Array(texts.length * dimension);
   let truncatedCount = 0;
   for (const [row, text] of texts.entries()) {

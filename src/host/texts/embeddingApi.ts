@@ -3,7 +3,7 @@
 import { saveWithVectors } from "../../data/importing/savedVectors.ts";
 import type { EmbeddingApi, OnEmbeddingProgress } from "../../data/texts/embeddingService.ts";
 import { recognizeVectors } from "../../data/texts/recognition.ts";
-import { lexicalEmbedder, type TextEmbedder } from "../../data/texts/textEmbedder.ts";
+import { chooseLexicalEmbedder, type TextEmbedder } from "../../data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../data/texts/textFile.ts";
 
 const PROGRESS_INTERVAL_MS = 200;
@@ -57,11 +57,11 @@ export function createEmbeddingApi(source: ModelSource): EmbeddingApi {
     embedFile: (file, name, onProgress) => {
       const onDone = trackProgress(file.texts.length, onProgress);
       return name === "lexical"
-        ? embedTextFile(file, lexicalEmbedder, onDone)
+        ? embedTextFile(file, chooseLexicalEmbedder(file.source), onDone)
         : withModel((embedder) => embedTextFile(file, embedder, onDone), onProgress);
     },
     saveWithVectors: async (table) => saveWithVectors(table),
     embedWithModel: (text) => withModel((embedder) => embedder.embed(text)),
-    recognize: (samples, onProgress) => withModel((embedder) => recognizeVectors(embedder, samples), onProgress),
+    recognize: (columns, onProgress) => withModel((embedder) => recognizeVectors(embedder, columns), onProgress),
   };
 }

@@ -2,7 +2,7 @@
 import { Tokenizer } from "@huggingface/tokenizers";
 import { env, InferenceSession, Tensor } from "onnxruntime-web/wasm";
 import { tryNormalize } from "../../data/embeddings/embedding.ts";
-import { EMBEDDERS, type TextEmbedder, type TextEmbedding } from "../../data/texts/textEmbedder.ts";
+import { EMBEDDERS, MODEL_DIMENSION, type TextEmbedder, type TextEmbedding } from "../../data/texts/textEmbedder.ts";
 
 /** Where sentence-transformers cuts a text for this model. The tokenizer's own files name other limits. */
 const MAX_TOKENS = 256;
@@ -26,9 +26,10 @@ export async function createMiniLm(files: MiniLmFiles): Promise<TextEmbedder> {
   env.wasm.wasmBinary = files.wasm;
   const tokenizer = new Tokenizer(JSON.parse(new TextDecoder().decode(files.tokenizer)), {});
   const session = await InferenceSession.create(files.model, { executionProviders: ["wasm"] });
-  const { label, dimension } = EMBEDDERS.minilm;
+  const dimension = MODEL_DIMENSION;
   return {
     name: "minilm",
+    dimension,
     async embed(text: string): Promise<TextEmbedding> {
       const tokenIds = tokenizer.encode(text.slice(0, MAX_CHARACTERS)).ids;
       // The last token marks the end of the text.
@@ -44,7 +45,7 @@ export async function createMiniLm(files: MiniLmFiles): Promise<TextEmbedder> {
       for (let index = 0; index < states.length; index += 1)
         sums[index % dimension] = (sums[index % dimension] ?? 0) + (states[index] ?? 0);
       const vector = tryNormalize(sums);
-      if (vector === undefined) throw new Error(`${label} returned no vector.`);
+      if (vector === undefined) throw new Error(`${EMBEDDERS.minilm.label} returned no vector.`);
       return { vector, isTruncated: ids.length < tokenIds.length || text.length > MAX_CHARACTERS };
     },
   };

@@ -10,6 +10,9 @@ export type RowSample = { readonly first: number } | { readonly every: number };
 /** Embeds users' texts: the model all-MiniLM-L6-v2, or a hash of words and their parts. */
 export type EmbedderName = "minilm" | "lexical";
 
+/** The rules by which a file becomes texts, and the lexical embedder for them. Version 1 is that of release 0.8.0. */
+export type TextVersion = 1 | 2;
+
 /** Import options that cannot be inferred from the file. */
 export interface ParseOptions {
   /** Name of the column or field with the ids, and of those with the vectors. */
@@ -21,6 +24,8 @@ export interface ParseOptions {
   readonly embedder?: EmbedderName | undefined;
   /** The embedder that made the vectors in the file, and can therefore embed typed texts. */
   readonly queryEmbedder?: EmbedderName | undefined;
+  /** If undefined, a file is read by the newest version, but a dataset that has a digest was read by version 1. */
+  readonly textVersion?: TextVersion | undefined;
   /** The character between the cells of a text file; a space means any number of spaces and tabs. */
   readonly separator?: string | undefined;
   /** The encoding of a text file, by its name in `TextDecoder`. */

@@ -119,6 +119,13 @@ function legacyWorkloadFor(workloadOptions: Readonly<Record<string, unknown>> = 
   );
 }
 
+/** A digest implies the version by itself, so this concerns only an exported file from which it was removed. */
+function withLegacyTexts(workload: WorkloadFile = {}): WorkloadFile {
+  const { dataset } = workload;
+  if (typeof dataset !== "object" || dataset.embedder === undefined || dataset.digest !== undefined) return workload;
+  return { ...workload, dataset: { textVersion: 1, ...dataset } };
+}
+
 /** Fills in the omitted options whose default depends on the file's era. */
 export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): ScenarioFile {
   if (era === "now") {
@@ -153,6 +160,6 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
     cluster: { ...LEGACY_CLUSTER, ...file.cluster },
     ...(faults === undefined ? {} : { faults }),
     ...(file.shards === undefined ? {} : { shards: { ...LEGACY_SHARDS, ...file.shards } }),
-    workload: { ...legacyWorkloadFor(file.workload), ...workloadRates(file), ...file.workload },
+    workload: { ...legacyWorkloadFor(file.workload), ...workloadRates(file), ...withLegacyTexts(file.workload) },
   };
 }

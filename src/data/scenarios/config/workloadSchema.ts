@@ -47,6 +47,7 @@ const dataFile = strictRecord({
   textColumn: z.optional(nonEmptyString),
   embedder,
   queryEmbedder: embedder,
+  textVersion: z.optional(z.literal([1, 2], "must be 2, or 1 to read and embed texts as release 0.8.0 did")),
   /** The character between the cells of a text file. A space stands for any number of spaces and tabs. */
   separator: z.optional(z.string().check(z.regex(/^.$/s, "must be one character"))),
   encoding: z.optional(nonEmptyString),

@@ -21,7 +21,7 @@ export interface VectorImportRequest {
   /** A loaded dataset whose texts are to be embedded with the model. */
   readonly textsOf?: ImportedDataset;
   /** The file that was dropped or chosen, or its address on this site. */
-  readonly from?: File | string;
+  readonly from?: File | string | { readonly folder: string };
   /** The vectors that a run needs before it can be opened. */
   readonly required?: RequiredVectors;
 }

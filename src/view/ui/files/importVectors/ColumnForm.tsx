@@ -72,9 +72,9 @@ export function ColumnForm({ problem, file, columns, parseOptions, backLabel, on
   const isText = showsEncodingField || !BINARY_EXTENSION.test(extension);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const { sample, leavesOutNonFinite, embedder, queryEmbedder } = parseOptions;
+    const { sample, leavesOutNonFinite, embedder, queryEmbedder, textVersion } = parseOptions;
     onRead({
-      ...pickParseOptions({ sample, leavesOutNonFinite, embedder, queryEmbedder }),
+      ...pickParseOptions({ sample, leavesOutNonFinite, embedder, queryEmbedder, textVersion }),
       ...(content === "" ? {} : { content }),
       ...(texts.trim() === "" ? {} : { textColumn: texts.trim() }),
       ...(separator === "" ? {} : { separator }),

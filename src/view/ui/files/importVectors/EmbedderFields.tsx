@@ -1,10 +1,11 @@
 /** The part of the import's preview that decides how typed texts are embedded. */
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
-import type { Recognition } from "../../../../data/texts/recognition.ts";
-import { EMBEDDERS, hasWords } from "../../../../data/texts/textEmbedder.ts";
+import { type ColumnSample, listColumnSamples, type Recognition } from "../../../../data/texts/recognition.ts";
+import { EMBEDDERS, MODEL_DIMENSION } from "../../../../data/texts/textEmbedder.ts";
 import type { TextFile } from "../../../../data/texts/textFile.ts";
+import { describeUnreadableTexts } from "../../../../data/texts/unreadableTexts.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
@@ -17,7 +18,7 @@ import type { FileImport } from "./useFileImport.ts";
 const SUGGESTED_SAMPLE_ROWS = 2_000;
 
 const MODEL = EMBEDDERS.minilm.label;
-const MODEL_NOTE = `${MODEL} is made for English. It loads from this site (39 MB with its runtime) and takes about 300 MB of your browser’s memory.`;
+const MODEL_NOTE = `${MODEL} is made for English. Its first use downloads 39 MB from this site, and it takes about 300 MB of your browser’s memory.`;
 
 const EMBEDDER_CHOICES = [
   { value: "lexical", label: "Words" },
@@ -78,6 +79,7 @@ export function TextEmbedderFields({
   failure,
 }: FieldsProps & { readonly file: TextFile }): ReactNode {
   const { usesModel, setUsesModel } = fileImport;
+  const unreadable = useMemo(() => describeUnreadableTexts(file.texts), [file]);
   return (
     <div className="stack">
       <div className="row wrap gap-3">
@@ -91,7 +93,9 @@ export function TextEmbedderFields({
       </div>
       <p className="note wrap-anywhere" aria-live="polite">
         {usesModel ? "" : "The lexical embedder needs no download, but it matches words, not meaning. "}
-        <ModelNote isRequired={usesModel} failure={failure} />
+        {unreadable && usesModel ? <b className="text-main">Words suits this file better. </b> : null}
+        {unreadable && `${unreadable} `}
+        {unreadable && !usesModel ? null : <ModelNote isRequired={usesModel} failure={failure} />}
       </p>
       <SampleOffer file={file} fileImport={fileImport} />
     </div>
@@ -107,11 +111,19 @@ function describeRecognition({ isRecognized, cosine }: Recognition): string {
 
 interface QueryEmbedderProps extends FieldsProps {
   readonly table: LoadedTable;
+  readonly otherColumns: readonly ColumnSample[] | undefined;
   readonly recognition: Recognition | undefined;
 }
 
-export function QueryEmbedderFields({ table, recognition, fileImport, failure }: QueryEmbedderProps): ReactNode {
+export function QueryEmbedderFields({
+  table,
+  otherColumns,
+  recognition,
+  fileImport,
+  failure,
+}: QueryEmbedderProps): ReactNode {
   const { dimension, queryEmbedder } = table.data;
+  const columns = useMemo(() => listColumnSamples(table, otherColumns), [table, otherColumns]);
   if (queryEmbedder !== undefined)
     return (
       <p className="note">
@@ -119,13 +131,13 @@ export function QueryEmbedderFields({ table, recognition, fileImport, failure }:
         {queryEmbedder === "minilm" ? <ModelNote isRequired /> : null}
       </p>
     );
-  if (dimension !== EMBEDDERS.minilm.dimension)
+  if (dimension !== MODEL_DIMENSION)
     return (
       <p className="note">
         You can search by item but not by text, because the model that made these vectors is not available.
       </p>
     );
-  const canCheck = recognition === undefined && table.texts.some(hasWords);
+  const canCheck = recognition === undefined && columns.length > 0;
   return (
     <div className="stack">
       <p id="recognition">
@@ -134,7 +146,7 @@ export function QueryEmbedderFields({ table, recognition, fileImport, failure }:
           : describeRecognition(recognition)}
       </p>
       {canCheck ? (
-        <Button className="self-start" onClick={() => fileImport.recognize(table)}>
+        <Button className="self-start" onClick={() => fileImport.recognize(columns)}>
           Check with the model
         </Button>
       ) : (

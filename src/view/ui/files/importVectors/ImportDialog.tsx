@@ -97,9 +97,10 @@ function ChooseFileStep({ fileImport, phase: { problem, remedies = [] } }: Choos
       />
       <AddressForm onAddress={fileImport.openAddress} />
       <p className="note">
-        Supports plain text with one item on each line, delimited text, JSON, SQL dumps, NumPy, Parquet, Arrow, .fvecs
-        and .fbin, optionally gzipped. The limit is {formatCount(MAX_ROWS)} rows of 384 dimensions, or fewer rows of up
-        to {formatCount(MAX_DIMENSION)}. You can also drop a file anywhere on the page. {PRIVACY_NOTE}
+        Supports FAQs in Markdown or plain text, lists with one item on each line, delimited text, JSON, SQL dumps,
+        NumPy, Parquet, Arrow, .fvecs and .fbin, optionally gzipped. The limit is {formatCount(MAX_ROWS)} texts or
+        vectors of 384 dimensions, or fewer vectors of up to {formatCount(MAX_DIMENSION)}. You can also drop a file
+        anywhere on the page. {PRIVACY_NOTE}
       </p>
     </>
   );

@@ -9,7 +9,7 @@ import {
   needsMuchMemory,
 } from "../../../../data/datasets/memoryEstimate.ts";
 import { formatFileSize } from "../../../../data/formats/fileSize.ts";
-import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";
+import { findEmbedderDimension } from "../../../../data/texts/textEmbedder.ts";
 import type { EmbeddedFile } from "../../../../data/texts/textFile.ts";
 import type { SearchIndexConfig } from "../../../../model/protocol/config/config.ts";
 import { joinLines } from "../../../narration/search/importedText.ts";
@@ -141,7 +141,11 @@ export function Preview({
   const { columnSummary, columns = [], notes = [] } = hasVectors ? parsedFile : parsedFile.textFile;
   const { file, bytes, rows, dimension, textColumn } = hasVectors
     ? parsedFile.table.data
-    : { ...parsedFile.textFile.source, rows: parsedFile.textFile.ids.length, dimension: EMBEDDERS[embedder].dimension };
+    : {
+        ...parsedFile.textFile.source,
+        rows: parsedFile.textFile.ids.length,
+        dimension: findEmbedderDimension(embedder, parsedFile.textFile.source),
+      };
   const configuredCount = useViewState(({ config }) => config?.cluster.replicaCount ?? MAX_REPLICAS_WITHOUT_WARNING);
   const index = useViewState(({ config }) => config?.cluster.searchIndex);
   const [keepsAllReplicas, setKeepsAllReplicas] = useState(false);
@@ -214,6 +218,7 @@ export function Preview({
       {hasVectors ? (
         <QueryEmbedderFields
           table={parsedFile.table}
+          otherColumns={parsedFile.columnSamples}
           recognition={recognition}
           fileImport={fileImport}
           failure={problem}

@@ -4,11 +4,13 @@ import { useEffect, useRef, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
 import { copyOfTable, type LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
 import type { DataFileOptions, ImportResult } from "../../../../data/importing/fileReading.ts";
-import { pickParseOptions } from "../../../../data/importing/parseOptions.ts";
+import { restoreParseOptions } from "../../../../data/importing/parseOptions.ts";
+import { CHROMA_ADVICE } from "../../../../data/readers/unsupportedFormats.ts";
 import { describeFileMismatch, describeTextMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
 import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
-import { pickRecognitionSamples, type Recognition } from "../../../../data/texts/recognition.ts";
+import type { ColumnSample, Recognition } from "../../../../data/texts/recognition.ts";
 import { type EmbeddedFile, type TextFile, toTextFile } from "../../../../data/texts/textFile.ts";
+import { describeUnreadableTexts } from "../../../../data/texts/unreadableTexts.ts";
 import type { EmbedderName } from "../../../../model/protocol/dataset.ts";
 import type { VectorImportRequest } from "../../../store/layout/dialogs.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
@@ -48,7 +50,7 @@ export interface FileImport {
   readonly openFile: (file: File) => void;
   readonly openAddress: (address: string) => void;
   readonly rereadFile: (choices: DataFileOptions) => void;
-  readonly recognize: (table: LoadedTable) => void;
+  readonly recognize: (columns: readonly ColumnSample[]) => void;
   readonly embed: (file: TextFile, embedder: EmbedderName, onDone: (embeddedFile: EmbeddedFile) => void) => void;
   /** Ends the task, which returns to the phase. */
   readonly cancel: () => void;
@@ -72,7 +74,9 @@ export function useFileImport(
   );
   const [task, setTask] = useState<ImportTask>();
   const [parseOptions, setParseOptions] = useState<DataFileOptions>({});
-  const [embedsTexts, setEmbedsTexts] = useState(request?.textsOf !== undefined);
+  // Undefined until the user chooses. A request for the open run's texts is a request for the model.
+  const [embedsTexts, setEmbedsTexts] = useState(request?.textsOf === undefined ? undefined : true);
+  const [suitsModel, setSuitsModel] = useState(false);
   const [embedsQueries, setEmbedsQueries] = useState(false);
   const source = useRef<Source>(undefined);
   const running = useRef<AbortController>(undefined);
@@ -126,17 +130,25 @@ export function useFileImport(
   const amendPreview = (changes: { readonly recognition?: Recognition } = {}): void =>
     setPhase((last) => (last.kind === "preview" ? { ...last, problem: undefined, ...changes } : last));
 
-  const recognize = ({ texts, vectors }: LoadedTable): void => {
-    const samples = pickRecognitionSamples(texts, vectors);
+  const recognize = (columns: readonly ColumnSample[]): void =>
     runEmbedder(
-      samples.length,
-      (onProgress) => embeddingService.recognize(samples, onProgress),
+      columns.flatMap(({ rows }) => rows).length,
+      (onProgress) => embeddingService.recognize(columns, onProgress),
       (recognition) => {
-        setEmbedsQueries(recognition.isRecognized);
+        const { isRecognized, textColumn } = recognition;
+        // An item's text must be the one that its vector was made from, or a rewrite would change what it is about.
+        if (textColumn !== undefined) return rereadFile({ ...parseOptions, textColumn, queryEmbedder: "minilm" });
+        setEmbedsQueries(isRecognized);
         amendPreview({ recognition });
       },
     );
-  };
+
+  /** Decided before the preview appears, so that its choice never changes under the user's hand. */
+  const canUseModel = async (result: ImportResult): Promise<boolean> =>
+    "textFile" in result &&
+    requiredDataset === undefined &&
+    describeUnreadableTexts(result.textFile.texts) === undefined &&
+    (await embeddingService.findModelProblem().catch(errorMessage)) === undefined;
 
   const checkRequiredTable = ({ table }: { readonly table: LoadedTable }): void => {
     const problem = requiredDataset && describeFileMismatch(requiredDataset, table.data);
@@ -166,6 +178,7 @@ export function useFileImport(
   };
 
   const readFile = ({ file, name }: Source, options: DataFileOptions): void => {
+    if (source.current?.file !== file) setEmbedsTexts(undefined);
     source.current = { file, name };
     setParseOptions(options);
     setEmbedsQueries(false);
@@ -174,22 +187,28 @@ export function useFileImport(
     const readOptions = digest === undefined ? options : { ...options, expectedDigest: digest };
     void runTask(
       { verb: "Reading", name },
-      (report, signal) => {
+      async (report, signal) => {
         const fileReading = readFileInWorker(file, name, readOptions, (progress) =>
           report({ verb: "Reading", name, fraction: progress }),
         );
         signal.addEventListener("abort", fileReading.cancel);
-        return fileReading.result;
+        const result = await fileReading.result;
+        return { result, suitsModel: await canUseModel(result) };
       },
-      (result) => showResult(result, { file, name }, options),
+      (outcome) => {
+        setSuitsModel(outcome.suitsModel);
+        showResult(outcome.result, { file, name }, options);
+      },
     );
   };
+
+  const rereadFile = (options: DataFileOptions): void => source.current && readFile(source.current, options);
 
   // A run that needs the vectors knows how its file was read.
   const initialOptions: DataFileOptions =
     requiredDataset === undefined
       ? {}
-      : { ...pickParseOptions(requiredDataset), content: requiredDataset.embedder ? undefined : "vectors" };
+      : { ...restoreParseOptions(requiredDataset), content: requiredDataset.embedder ? undefined : "vectors" };
 
   const openFile = (file: File): void => readFile({ file, name: file.name }, initialOptions);
 
@@ -207,7 +226,8 @@ export function useFileImport(
   // biome-ignore lint/correctness/useExhaustiveDependencies: what was asked for is read once, when the dialog opens
   useEffect(() => {
     if (typeof from === "string") openAddress(from);
-    else if (from !== undefined) openFile(from);
+    else if (from instanceof File) openFile(from);
+    else if (from) setPhase({ kind: "choose", problem: `${from.folder} is a folder, not a file. ${CHROMA_ADVICE}` });
     return cancel;
   }, [from]);
 
@@ -217,16 +237,14 @@ export function useFileImport(
     task,
     parseOptions,
     hasFile: source.current !== undefined,
-    usesModel: hasVectors ? embedsQueries : embedsTexts,
+    usesModel: hasVectors ? embedsQueries : (embedsTexts ?? suitsModel),
     setUsesModel: (usesModel) => {
       (hasVectors ? setEmbedsQueries : setEmbedsTexts)(usesModel);
       amendPreview();
     },
     openFile,
     openAddress,
-    rereadFile: (options) => {
-      if (source.current !== undefined) readFile(source.current, options);
-    },
+    rereadFile,
     recognize,
     embed,
     cancel,

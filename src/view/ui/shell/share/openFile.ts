@@ -4,6 +4,7 @@ import { detectUnsupportedFormat } from "../../../../data/readers/unsupportedFor
 import { decodeTextFile } from "../../../../data/scenarios/parsing/fileText.ts";
 import { SCENARIO_FORMAT } from "../../../../data/scenarios/schema.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import type { VectorImportRequest } from "../../../store/layout/dialogs.ts";
 import { MAX_SCENARIO_BYTES } from "../../files/scenarios/scenarioFiles.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { openScenario } from "../../teaching/lessons/openScenario.ts";
@@ -17,18 +18,21 @@ function looksLikeScenario(bytes: Uint8Array): boolean {
   return (/^\W*[{/#]/.test(text) || detectUnsupportedFormat(bytes) === "YAML") && SCENARIO_FORMAT_PATTERN.test(text);
 }
 
+/** Keeps the request of a run that is waiting for its file. */
+function openImportDialog({ store }: AppServices, from: NonNullable<VectorImportRequest["from"]>): void {
+  const { openDialog, dialog } = store.getState();
+  openDialog({ kind: "load", request: { ...(dialog?.kind === "load" && dialog.request), from } });
+}
+
 /**
  * Opens a file by its content, whatever its name. A scenario starts a new run, and anything else goes to the vector
  * import dialog.
  */
 export async function openFile(services: AppServices, file: File): Promise<void> {
   await notifyOnError(services, async () => {
-    const { notify, openDialog, dialog } = services.store.getState();
+    const { notify } = services.store.getState();
     const bytes = file.size <= MAX_SCENARIO_BYTES ? new Uint8Array(await file.arrayBuffer()) : undefined;
-    if (bytes === undefined || !looksLikeScenario(bytes)) {
-      const pendingImport = dialog?.kind === "load" ? dialog.request : undefined;
-      return openDialog({ kind: "load", request: { ...pendingImport, from: file } });
-    }
+    if (bytes === undefined || !looksLikeScenario(bytes)) return openImportDialog(services, file);
     const text = decodeTextFile(bytes);
     if (!text.ok) return notify(`“${file.name}” cannot be opened: ${text.problem}.`);
     return openScenario(services, text.value, file.name);
@@ -52,7 +56,10 @@ export function installFileDrop(services: AppServices): () => void {
     event.preventDefault();
     delete root.dataset.dropping;
     const file = event.dataTransfer?.files[0];
-    if (file !== undefined) void openFile(services, file);
+    if (file === undefined) return;
+    const entry = [...(event.dataTransfer?.items ?? [])].find(({ kind }) => kind === "file")?.webkitGetAsEntry();
+    if (entry?.isDirectory) openImportDialog(services, { folder: file.name });
+    else void openFile(services, file);
   };
   const lifetime = new AbortController();
   const { signal } = lifetime;

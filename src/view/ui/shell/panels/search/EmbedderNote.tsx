@@ -1,7 +1,9 @@
 /** Says how a typed query is matched with imported items. */
 import type { ReactNode } from "react";
-import { tokenize, weighWords } from "../../../../../data/embeddings/lexicalEmbedder.ts";
+import { singular } from "../../../../../data/embeddings/lexicalEmbedder.ts";
+import { listKeywords, splitTerms } from "../../../../../data/embeddings/wordEmbedder.ts";
 import { EMBEDDERS } from "../../../../../data/texts/textEmbedder.ts";
+import { describeUnreadableTexts } from "../../../../../data/texts/unreadableTexts.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { buildSearchTable } from "../../../../store/search/searchTable.ts";
@@ -14,18 +16,20 @@ function describeModel({ query, search }: ViewState): string {
   if (search.pendingText !== undefined) return `Waiting for ${label}…`;
   if (query.vector === undefined && query.problem === undefined && query.label !== "")
     return `Press Enter in the field to embed this query with ${label}.`;
+  if (describeUnreadableTexts([query.text]))
+    return `${label} cannot read this query’s script, so the scores mean little.`;
   return `Matches meaning in English (${label}).`;
 }
 
 /** A vector search returns its nearest items even if they have nothing in common with the query. */
 function WordMatch(): ReactNode {
   const comparison = useViewState((state) => state.comparison);
-  const words = weighWords([{ text: useViewState((state) => state.answeredQuery.text), weight: 1 }]);
+  const words = listKeywords(useViewState((state) => state.answeredQuery.text));
   const rows = comparison === undefined || words.length === 0 ? [] : buildSearchTable(comparison).rows;
   const resultWords = new Set(
-    rows.flatMap(({ item: { payload } }) => (payload.kind === "row" ? tokenize(payload.text) : [])),
+    rows.flatMap(({ item: { payload } }) => (payload.kind === "row" ? splitTerms(payload.text).map(singular) : [])),
   );
-  const isUnrelated = rows.length > 0 && !words.some(([word]) => resultWords.has(word));
+  const isUnrelated = rows.length > 0 && !words.some((word) => resultWords.has(word));
   return isUnrelated ? <b className="text-main">No result has your keywords.</b> : "Matches words.";
 }
 
