@@ -100,7 +100,7 @@ export const COMMON_CLAIMS: readonly NarrationClaim[] = [
   [/^What happens when the partition heals$/, (t) => t.members.some(({ id }) => isCutOff(t, `r${id}`))],
   [/^What does a search there find$/, (t) => t.leaders.some((id) => isCutOff(t, `r${id}`))],
   [/^What does a search on (r\d) find$/, (t, [, who = ""]) => isCutOff(t, who)],
-  [/^Wait until the other side adds or updates a product$/, (t) => t.hasCut && t.someoneSaves],
+  [/^Wait until the other side adds or updates an item$/, (t) => t.hasCut && t.someoneSaves],
   [/^The next search may find it$/, () => true],
   [/^The new leader's log replaces them$/, (t) => t.lacking > 0],
   [/^It cannot be recovered$/, (t) => t.lost > 0],
@@ -108,7 +108,7 @@ export const COMMON_CLAIMS: readonly NarrationClaim[] = [
   [/^(?:The search did not find|The search still found|The search found a stale) “.*”$/, (t) => t.lost > 0],
   [/^The (?:write|deletion|latest update) was acknowledged and then lost$/, (t) => t.lost > 0],
   [
-    /^The products are being re-embedded one by one$/,
+    /^The items are being re-embedded one by one$/,
     (t) => (t.run.state.workload.reembedding?.remaining.length ?? 0) > 0,
   ],
   [/^Wait for re-embedding to finish$/, (t) => (t.run.state.workload.reembedding?.remaining.length ?? 0) > 0],
@@ -118,7 +118,7 @@ export const COMMON_CLAIMS: readonly NarrationClaim[] = [
   ],
   [/^What if they all used the new model$/, (t) => t.run.state.workload.secondModel.length < t.clients.length],
   [
-    /^(?:Old and new|Their) embeddings cannot be compared, so a search may miss products$/,
+    /^(?:Old and new|Their) embeddings cannot be compared, so a search may miss items$/,
     (t) => t.run.state.workload.secondModel.length > 0,
   ],
   [/^(\d+) acknowledged writes? (?:has|have) already been lost$/, (t, [, many]) => t.gone === Number(many)],

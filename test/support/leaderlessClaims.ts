@@ -120,7 +120,7 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
   ],
   [/^No hint is waiting$/, (t) => t.members.every(({ disk }) => disk.leaderlessDisk?.hints.length === 0)],
   [/^The replicas periodically compare their data \(anti-entropy\)$/, (t) => settings(t).antiEntropy],
-  [/^A stale product is repaired when a client reads it \(read repair\)$/, (t) => settings(t).readRepair !== "off"],
+  [/^A stale item is repaired when a client reads it \(read repair\)$/, (t) => settings(t).readRepair !== "off"],
   [
     /^Missed writes are not repaired automatically$/,
     (t) => settings(t).readRepair === "off" && !settings(t).antiEntropy,
@@ -133,7 +133,7 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
   // Lost writes.
   [/^(\d+) acknowledged writes? (?:was|were) lost$/, (t, [, many]) => t.lost === Number(many)],
   [/^No replica has the data any more$/, (t) => t.lost > 0],
-  [/^Two writes to one product conflicted, and only one was kept$/, (t) => t.lost > 0],
+  [/^Two writes to one item conflicted, and only one was kept$/, (t) => t.lost > 0],
   [/^What decides which write wins$/, (t) => t.lost > 0],
   [/^(r\d)'s client (?:cannot find its own write|still finds what it deleted)$/, () => true],
   [/^(r\d) answered, but had not received the write$/, () => true],

@@ -68,4 +68,4 @@ export function suggestWaitingForWrite(context: StoryContext, question: string, 
  * Refers to the next product because writes from before the partition may already have completed, and a delete leaves
  * nothing to search for.
  */
-export const WAIT_FOR_WRITE_NOTE = "Wait until the other side adds or updates a product.";
+export const WAIT_FOR_WRITE_NOTE = "Wait until the other side adds or updates an item.";

@@ -231,8 +231,8 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "products get a new embedding",
     { ...aFrame(), embedding: { secondModelClients: [c1, c2, c3], remainingItems: 5 } },
     [
-      "The products are being re-embedded one by one.",
-      "Old and new embeddings cannot be compared, so a search may miss products.",
+      "The items are being re-embedded one by one.",
+      "Old and new embeddings cannot be compared, so a search may miss items.",
       "Wait for re-embedding to finish.",
     ],
   ],
@@ -241,7 +241,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     { ...aFrame(), clients: all, embedding: { secondModelClients: [c1], remainingItems: 0 } },
     [
       "The clients use two different embedding models.",
-      "Their embeddings cannot be compared, so a search may miss products.",
+      "Their embeddings cannot be compared, so a search may miss items.",
       "What if they all used the new model?",
       "[Upgrade all clients]",
     ],
@@ -729,7 +729,7 @@ describe("the story", () => {
     const cut = { ...twoTerms(cutAlone), isPlaying: true };
     const slow = ["[Continue at real speed]", "At this speed that may take a while."];
     expect(storyLines({ ...cut, playbackRate: 0.05 })).toEqual(expect.arrayContaining(slow));
-    expect(storyLines({ ...cut, playbackRate: 1 })).toContain("Wait until the other side adds or updates a product.");
+    expect(storyLines({ ...cut, playbackRate: 1 })).toContain("Wait until the other side adds or updates an item.");
     const old = { ...twoTerms({ ...cutAlone, config: aConfig(3, { mode: "asynchronous" }) }), isPlaying: true };
     expect(storyLines({ ...old, playbackRate: 0.05 })).toEqual(expect.arrayContaining(slow));
     expect(storyLines({ ...old, playbackRate: 1 })).toContain("Wait until r1 acknowledges the next write.");

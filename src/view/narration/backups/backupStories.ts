@@ -90,7 +90,7 @@ function narrateAfterDelete(
       headline: `${formatNames(holders)} ${holders.length === 1 ? "has" : "have"} ${noun}${restoredReplica === undefined ? " left" : " again"}.`,
       reason:
         restoredReplica === undefined
-          ? "A replica keeps a product until it applies a delete for that product."
+          ? "A replica keeps an item until it applies a delete for that item."
           : `${nameOf(restoredReplica)} was restored from a backup, and is still a member of the same cluster.`,
       question: `Will the ${noun} stay?`,
     };

@@ -63,7 +63,7 @@ function narrateLoss(context: StoryContext): Story | undefined {
     return { ...baseStory, reason: explain("No replica has the data any more."), ...suggestExplainingLoss(lossEvent) };
   return {
     ...baseStory,
-    reason: explain(describeClock(context) ?? "Two writes to one product conflicted, and only one was kept."),
+    reason: explain(describeClock(context) ?? "Two writes to one item conflicted, and only one was kept."),
     question: "What decides which write wins?",
     button: createCompareRulesButton("Show which write wins"),
   };

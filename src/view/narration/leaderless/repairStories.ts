@@ -24,7 +24,7 @@ function describeBackgroundRepair(config: StoryContext["config"]): string {
     return describeDelayedRepair(config) ?? "The replicas periodically compare their data (anti-entropy).";
   return readRepair === "off"
     ? "Missed writes are not repaired automatically."
-    : "A stale product is repaired when a client reads it (read repair).";
+    : "A stale item is repaired when a client reads it (read repair).";
 }
 
 /** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */

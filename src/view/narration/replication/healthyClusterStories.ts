@@ -77,8 +77,8 @@ export function narrateMixedEmbeddings({ state }: StoryContext): Story | undefin
   if (embedding === undefined) return undefined;
   if (embedding.remainingItems > 0) {
     return {
-      headline: "The products are being re-embedded one by one.",
-      reason: "Old and new embeddings cannot be compared, so a search may miss products.",
+      headline: "The items are being re-embedded one by one.",
+      reason: "Old and new embeddings cannot be compared, so a search may miss items.",
       note: "Wait for re-embedding to finish.",
     };
   }
@@ -86,7 +86,7 @@ export function narrateMixedEmbeddings({ state }: StoryContext): Story | undefin
   if (first.length === 0) return undefined;
   return {
     headline: "The clients use two different embedding models.",
-    reason: "Their embeddings cannot be compared, so a search may miss products.",
+    reason: "Their embeddings cannot be compared, so a search may miss items.",
     question: "What if they all used the new model?",
     button: createRealTimeButton("Upgrade all clients", { kind: "reembed", clients: first, perSecond: 20 }),
   };

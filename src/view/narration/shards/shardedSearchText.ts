@@ -128,5 +128,5 @@ const SHORT_FAULT_TEXT = {
 /** The cost and quality of searches that ask only the `probedCount` nearest shards, measured in the last searches. */
 export function describeProbeTradeoff(probedCount: number, { fractionRead, recall }: ProbeCoverage): string {
   const subject = probedCount === 1 ? "The nearest shard has" : `The ${probedCount} nearest shards have`;
-  return `${subject} ${formatPercent(Math.round(fractionRead * 100) / 100)} of the products and ${formatPercent(Math.round(recall * 100) / 100)} of the true neighbours.`;
+  return `${subject} ${formatPercent(Math.round(fractionRead * 100) / 100)} of the items and ${formatPercent(Math.round(recall * 100) / 100)} of the true neighbours.`;
 }

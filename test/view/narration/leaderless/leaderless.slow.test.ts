@@ -91,7 +91,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^There is no leader\. Any replica accepts writes/,
   /^r# is back and accepting writes/,
   /^r# client (?:cannot find its own write|still finds what it deleted)/,
-  /^The products are being re-embedded/,
+  /^The items are being re-embedded/,
   /^# \w+ has # conflicting versions/,
   /^r# (?:is|are) slow, and so are writes/,
   /^r# (?:is|are) slow\. Writes continue without/,

@@ -40,7 +40,7 @@ it("promises no hints to a replica that has lost its disk", () => {
   narrated.give({ kind: "wipe", replicaId: replicaId(2) });
   const story = {
     headline: "r2 is missing some writes.",
-    reason: "No hint is waiting. A stale product is repaired when a client reads it (read repair).",
+    reason: "No hint is waiting. A stale item is repaired when a client reads it (read repair).",
   };
   expect(narrated.storyAfter(seconds(5))).toMatchObject(story);
   narrated.give({ kind: "cut", from: clientId(1), to: replicaId(3) });

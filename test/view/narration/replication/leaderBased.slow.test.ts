@@ -174,7 +174,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^Every write waits for all # replicas/,
   /^Every write waits # ms for east/,
   /^r# is the leader in east/,
-  /^The products are being re-embedded/,
+  /^The items are being re-embedded/,
   /^The clients use # different embedding models/,
   /^r# is slow, and so are writes/,
   /^r# (?:is|are) slow\. Writes continue without/,

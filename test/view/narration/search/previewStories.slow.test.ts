@@ -125,7 +125,7 @@ function claimsAbout(
     ],
     [/^Choose a tab to see that replica’s own data$/, () => true],
     [/^What will r\d miss$/, () => true],
-    [/^Wait until the other side adds or updates a product$/, (t) => server !== undefined && isSavedBeyond(t, server)],
+    [/^Wait until the other side adds or updates an item$/, (t) => server !== undefined && isSavedBeyond(t, server)],
   ];
 }
 

@@ -165,7 +165,7 @@ export const VIEW_ACTIONS = {
     name: "Write panel",
     group: "View",
     help: {
-      description: "Write or read one product, and follow it",
+      description: "Write or read one item, and follow it",
       synonyms: ["retry", "idempotent", "insert", "update", "delete", "price"],
     },
     isAllowed: hasConfig,

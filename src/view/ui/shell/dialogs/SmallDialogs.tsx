@@ -30,8 +30,7 @@ export function AboutDialog() {
         which you can check with the run hash on the timeline. Nothing leaves your computer.
       </p>
       <p className="note">
-        Elections and replication follow Raft (Ongaro and Ousterhout 2014). MIT licence. Products and prices are made
-        up.
+        Elections and replication follow Raft (Ongaro and Ousterhout 2014). MIT licence. The built-in shop is made up.
       </p>
     </DialogFrame>
   );

@@ -5,7 +5,7 @@ export const SYLLABUS_TERMS: readonly Required<GlossaryEntry>[] = [
   {
     term: "linearizability",
     definition:
-      "Every operation appears to take effect at one instant between its request and its response. The History view checks a product’s reads and writes for this property.",
+      "Every operation appears to take effect at one instant between its request and its response. The History view checks an item’s reads and writes for this property.",
     synonyms: ["linearizable", "linearisability", "linearisable", "strong consistency"],
     lesson: "new-then-old",
   },

@@ -50,7 +50,7 @@ export function BackupStory({ overview }: { readonly overview: BackupOverview | 
   if (overview === undefined) return <DiagramStory headline="Backups" reason="" />;
   const { phase, ...story } = narrateBackups(overview);
   const notes: Partial<Record<typeof phase, string>> = {
-    intact: "Ordinary writes add and remove products, so the count can vary.",
+    intact: "Ordinary writes add and remove items, so the count can vary.",
     deleted: isPlaying ? "Every new write adds to the cost of a restore." : "The run is paused while you decide.",
     restored:
       "Replaying the log up to a chosen moment is called point-in-time recovery. A restore replaces the log, so undo it to try another moment.",

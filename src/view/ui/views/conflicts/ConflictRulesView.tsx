@@ -177,7 +177,7 @@ function EmptyState({ conflicts }: { readonly conflicts: Conflicts | undefined }
   return (
     <>
       <p className="pad-y-1 large muted">
-        During a partition, both sides can write the same product without hearing from each other.
+        During a partition, both sides can write the same item without hearing from each other.
       </p>
       {canShow ? (
         <Button className="large" kind="main" onClick={() => void writeTwice(services)}>

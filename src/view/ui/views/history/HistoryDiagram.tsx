@@ -66,8 +66,8 @@ function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?:
 
 function FreeHistory() {
   const { id, isLoading, problem } = useHistoryItem();
-  if (isLoading) return <Message text={problem ?? "Loading the products…"} />;
-  return id === undefined ? <Message text="The cluster holds no products." /> : <ProductHistory id={id} isFree />;
+  if (isLoading) return <Message text={problem ?? "Loading the items…"} />;
+  return id === undefined ? <Message text="The cluster holds no items." /> : <ProductHistory id={id} isFree />;
 }
 
 export default function HistoryDiagram() {

@@ -86,8 +86,8 @@ export function describeDot(history: ItemHistory, { bar }: HistoryDot, steps: re
 /** Judges the user's sequence, without saying whether a better one exists. */
 export function describeSequence(history: ItemHistory, steps: readonly SequenceStep[]): string {
   if (history.solution.kind === "undecided")
-    return "Too many operations overlap to check this history. Choose another product.";
-  if (history.total === 0) return "No client has read or written this product yet.";
+    return "Too many operations overlap to check this history. Choose another item.";
+  if (history.total === 0) return "No client has read or written this item yet.";
   if (!steps.some(({ bar }) => bar.operation.kind === "read")) return "There is no read result to explain here.";
   const unexplainedStep = steps.find(isUnexplained);
   const scopeText = history.total >= MAX_RECORDED_OPERATIONS ? "the recorded part" : "the history so far";

@@ -131,7 +131,7 @@ describe("the diagrams in free play", () => {
       { cluster: { leader: "r1", readPolicy: "any" }, actions },
       millis(500),
     );
-    await screen.findByText("No client has read or written this product yet.");
+    await screen.findByText("No client has read or written this item yet.");
     expect(screen.queryByText(/Drag its dot/)).toBeNull();
     await session.runTo(millis(1_140));
     await screen.findByRole("slider", { name: /^c2 reads €289.00 from r3,/ });

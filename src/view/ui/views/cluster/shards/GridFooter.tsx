@@ -104,7 +104,7 @@ export function GridFooter({
     [copySign.sign, copySign.words, true],
     ["inSync", "in sync", sharded.shards[0]?.controller !== undefined],
     ["asked", "queried", marksQueried && answers.length > 0],
-    ["found", "product found", answers.length > 0 && !isCompared],
+    ["found", "item found", answers.length > 0 && !isCompared],
     ["missed", "near, but missed", !isOpen && answers.some(hasMissed)],
     ["waited", "time without a reply", answers.some(hasWaited)],
     ["new", rings.join(", or "), rings.length > 0],

@@ -52,7 +52,7 @@ const COUNTERS: readonly Counter[] = [
   {
     name: "stale results",
     singular: "stale result",
-    meaning: "Results that missed an acknowledged write: a product was absent, out of date or already deleted.",
+    meaning: "Results that missed an acknowledged write: an item was absent, out of date or already deleted.",
     peak: "stale",
     value: (state) => (state.sharded === undefined ? (state.searchQuality?.stale ?? 0) : undefined),
   },
@@ -72,7 +72,7 @@ const COUNTERS: readonly Counter[] = [
     singular: "write",
     note: "acknowledged",
     hasModeCounters: true,
-    meaning: "A client added, updated or deleted a product, and was told before its timeout that the write succeeded.",
+    meaning: "A client added, updated or deleted an item, and was told before its timeout that the write succeeded.",
     value: ({ requests }) => requests?.writes.succeeded ?? 0,
   },
   {

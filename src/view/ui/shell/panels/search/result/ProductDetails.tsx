@@ -43,7 +43,7 @@ export function ProductDetails({ product, drawnItem }: ProductDetailsProps): Rea
       replicaId: next.find(isReplica),
     });
   };
-  if (problem !== undefined) return <p className="muted">Could not load the product: {problem}</p>;
+  if (problem !== undefined) return <p className="muted">Could not load the item: {problem}</p>;
   if (comparison === undefined) return <p className="muted">Loading…</p>;
   const replicaAnswer = comparison.answers.find(({ replicaId }) => replicaId === replica?.replicaId);
   const stored = drawnItem ?? replicaAnswer?.neighbours.find(({ id }) => id === product.id)?.item;
@@ -58,7 +58,7 @@ export function ProductDetails({ product, drawnItem }: ProductDetailsProps): Rea
       <ProductActions item={stored ?? product} comparison={comparison} replicaId={replica?.replicaId} />
       {shard === undefined ? null : (
         <p className="note">
-          Shard {shardName(shard)} holds these products. A client sees the best results from all shards.
+          Shard {shardName(shard)} holds these items. A client sees the best results from all shards.
         </p>
       )}
       <SelectField label="Preview from" value={String(source)} choices={options} isInline onChoose={chooseSource} />
