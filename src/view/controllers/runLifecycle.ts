@@ -11,7 +11,7 @@ import { keepOnlyScripted } from "../../data/scenarios/actions/scriptedCommands.
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { FIRST_SEED, firstPageRun } from "../../model/protocol/config/defaults.ts";
-import { isImportedDataset } from "../../model/protocol/dataset.ts";
+import { type DatasetName, isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { SLOW_RATE } from "../layout/timeline/playbackSpeeds.ts";
 import { noteDroppedLogs, withFittingLogs } from "../store/initialLogs/droppedLogs.ts";
@@ -34,6 +34,7 @@ import type { SavedRun } from "../store/timeline/undoState.ts";
 import { withTrafficFor } from "../store/traffic.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import { preemptRunChange, queueRunChange } from "./runChangeQueue.ts";
+import { selectDataset } from "./search/searchQueries.ts";
 import type { AppServices } from "./services.ts";
 
 /**
@@ -216,9 +217,18 @@ const DEFAULT_RUN: SavedRun = {
 /** A run from given logs waits at its beginning, so that the class can predict what happens. */
 export const EXERCISE_START = { at: ZERO, playback: { rate: SLOW_RATE, playing: false } };
 
-/** Opens the default three-replica run as an undoable step. */
+/** The configuration of a first visit. It takes `dataset` only if the user imported that dataset. */
+export function createDefaultConfig(seed: number, dataset: DatasetName): RunConfig {
+  const config = firstPageRun(seed);
+  return isImportedDataset(dataset) ? createPatchedRun(withTrafficFor(config, dataset), { dataset }).config : config;
+}
+
+/** Opens the default three-replica run as an undoable step. An imported dataset is kept. */
 export async function startDefaultRun(services: AppServices): Promise<void> {
-  await replaceRun(services, { ...DEFAULT_RUN, view: "stage" }, "The cluster was reset to three replicas.");
+  const dataset = selectDataset(services.store.getState());
+  const run = { ...DEFAULT_RUN, inputs: createRunInputs(createDefaultConfig(FIRST_SEED, dataset)) };
+  const kept = isImportedDataset(dataset) ? `, with the items of ${dataset.file}` : "";
+  await replaceRun(services, { ...run, view: "stage" }, `The cluster was reset to three replicas${kept}.`);
 }
 
 /**
@@ -245,6 +255,13 @@ export async function leaveLessons(services: AppServices): Promise<void> {
   store.getState().openDialog({ kind: "ownLesson" });
 }
 
+/** Adds to a notice that a built-in dataset has replaced the user's file. An empty notice stays empty. */
+function noteDroppedDataset(notice: string, before: SavedRun, after: SavedRun): string {
+  const dataset = selectDataset(before.inputs);
+  const isDropped = isImportedDataset(dataset) && !isImportedDataset(selectDataset(after.inputs));
+  return isDropped && notice !== "" ? `${notice} This run does not use ${dataset.file}.` : notice;
+}
+
 /**
  * Replaces the open run with `run` as an undoable step, unless the user cancels. With `isStart`, a scenario plays at
  * its initial speed.
@@ -261,7 +278,7 @@ export async function replaceRun(services: AppServices, run: SavedRun, notice: s
     const isOtherScenario = run.scenario !== undefined && run.scenario.name !== previous.scenario?.name;
     const text = isOtherScenario ? notice : noteDroppedLogs(notice, previous.inputs, run.inputs);
     // The puzzle panel shows its own status.
-    if (!isPuzzleOpen(store.getState())) store.getState().notify(text, "undo");
+    if (!isPuzzleOpen(store.getState())) store.getState().notify(noteDroppedDataset(text, previous, run), "undo");
   };
   await preemptRunChange(services, () => notifyOnError(services, begin));
 }
