@@ -110,7 +110,7 @@ const CASES: readonly (readonly [name: string, scenario: object, views: Readonly
   [
     "the views of shards",
     SHARDED,
-    { Cluster: "items", "Hash ring": "Shards", "Embedding map": "Each letter is a product" },
+    { Cluster: "items", "Hash ring": "Shards", "Embedding map": "Each letter is an item" },
   ],
   ["the index indicators", REBUILDING, { Cluster: "indexed" }],
   ["the conflict rules", CONFLICT, { "Conflict resolution": "Last write wins" }],

@@ -2,6 +2,7 @@
 
 import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
 import type { Feature } from "../../../../model/protocol/config/featureTable.ts";
+import type { ItemNoun } from "../../../store/itemNoun.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { ViewName } from "../../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";
@@ -82,6 +83,8 @@ export interface ActionRecord {
   readonly kindNames?: Readonly<Partial<Record<ClusterKind, string>>>;
   /** Overrides `name` in the overview of a sharded cluster. */
   readonly shardOverviewName?: string;
+  /** Overrides `name` with the word for the open run's items. `name` has the word of the built-in shop. */
+  readonly nameWithNoun?: (noun: ItemNoun) => string;
   /** The keyboard shortcut, such as "Space", "k", "?" or "Mod+z". */
   readonly key?: string | undefined;
   readonly group: ActionGroup;

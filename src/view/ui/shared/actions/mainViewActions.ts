@@ -19,7 +19,7 @@ function pageBlockedReason(state: ViewState, inPuzzle: string): string | undefin
 }
 
 const EXCEPTIONS: Readonly<Partial<Record<ViewName, Partial<ActionRecord>>>> = {
-  history: { isAllowed: hasRun },
+  history: { isAllowed: hasRun, nameWithNoun: ({ withArticle }) => `History of ${withArticle}` },
   spacetime: { keepsPreview: true },
   map: {
     // The shard map shows which items the last search missed, so it can give away an answer.

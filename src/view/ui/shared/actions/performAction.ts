@@ -5,19 +5,20 @@ import { afterPreview } from "../../../controllers/lessons/closePreview.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { selectUnsupportedReason } from "../../../store/featureSupport.ts";
+import { selectItemNoun } from "../../../store/itemNoun.ts";
 import { isShardOverview, type ShardSelection } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView } from "../../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import type { Action } from "./actionTypes.ts";
 
-/** The name of an action, which can depend on the cluster type, and on whether all shards are shown. */
+/** The name of an action, which can depend on the cluster type, on the dataset, and on whether all shards are shown. */
 export function getActionName(
-  { name, kindNames, shardOverviewName }: Action,
+  { name, kindNames, shardOverviewName, nameWithNoun }: Action,
   state: Pick<ViewState, "config"> & ShardSelection,
 ): string {
   if (shardOverviewName !== undefined && isShardOverview(state)) return shardOverviewName;
-  return kindNames?.[selectClusterKind(state)] ?? name;
+  return kindNames?.[selectClusterKind(state)] ?? nameWithNoun?.(selectItemNoun(state)) ?? name;
 }
 
 /** Why the action cannot work in this cluster. Its controls are then disabled, and its shortcut shows the reason. */

@@ -75,6 +75,7 @@ export const VIEW_ACTIONS = {
   },
   search: {
     name: "Search products",
+    nameWithNoun: ({ plural }) => `Search ${plural}`,
     key: "/",
     group: "View",
     help: { description: "See what a client would find", synonyms: ["query", "read", "shop"] },

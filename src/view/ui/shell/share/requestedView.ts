@@ -5,6 +5,7 @@ import { getViewName, type MainViewName, VIEW_NAMES, VIEWS } from "../../../stor
 import { waitForFreshFrame } from "../../../store/waitForFrame.ts";
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
 import { getViewAction } from "../../shared/actions/mainViewActions.ts";
+import { getActionName } from "../../shared/actions/performAction.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { listAddressedViews, readEntryViews, VIEW_PARAM, writeViewAddress } from "../../shared/browser/viewAddress.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
@@ -35,7 +36,7 @@ function readRequest(): readonly MainViewName[] | string | undefined {
 function whyNotOpened(view: MainViewName, state: ViewState): string | undefined {
   const action = getViewAction(getViewName(view));
   const reason = getUnavailableReason(action, state);
-  return reason && `“${action.name}” is unavailable. ${reason}`;
+  return reason && `“${getActionName(action, state)}” is unavailable. ${reason}`;
 }
 
 function showRequestedViews({ store }: AppServices, views: readonly MainViewName[]): void {

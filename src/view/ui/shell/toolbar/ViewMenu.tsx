@@ -6,7 +6,7 @@ import { useShallow } from "zustand/react/shallow";
 import { getViewName, VIEW_NAMES, VIEWS, type ViewName } from "../../../store/views.ts";
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
 import { getViewAction, openView } from "../../shared/actions/mainViewActions.ts";
-import { formatShortcut } from "../../shared/actions/performAction.ts";
+import { formatShortcut, getActionName } from "../../shared/actions/performAction.ts";
 import { PANEL_ACTION_IDS } from "../../shared/actions/viewActions.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
@@ -20,6 +20,7 @@ function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
   const services = useServices();
   const action = getViewAction(name);
   const unavailable = useViewState((state) => getUnavailableReason(action, state));
+  const title = useViewState((state) => getActionName(action, state));
   const { view, description, key } = VIEWS[name];
   return (
     <Menu.RadioItem
@@ -32,7 +33,7 @@ function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
       <Menu.RadioItemIndicator className="view-menu-check" keepMounted>
         <Check size={16} aria-hidden="true" />
       </Menu.RadioItemIndicator>
-      <MenuItemLabel name={action.name} note={unavailable ?? description} />
+      <MenuItemLabel name={title} note={unavailable ?? description} />
       {key === undefined ? null : <span className="menu-item-key">{formatShortcut(key)}</span>}
     </Menu.RadioItem>
   );

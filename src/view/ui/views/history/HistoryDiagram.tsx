@@ -4,6 +4,7 @@ import { useCallback } from "react";
 import { canTakeEffect } from "../../../../model/protocol/guarantees/itemHistory.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../shared/hooks/useUnsupportedReason.ts";
@@ -15,11 +16,10 @@ import { PriceDetail } from "./PriceDetail.tsx";
 import { useHistoryItem } from "./useHistoryItem.ts";
 import "./history.css";
 
-const DIAGRAM_NAME = "History of a product";
-
 function Message({ text }: { readonly text: string }) {
+  const { name } = useAction("view-history");
   return (
-    <DiagramFrame name={DIAGRAM_NAME} title={DIAGRAM_NAME}>
+    <DiagramFrame name={name} title={name}>
       <p role="status">{text}</p>
     </DiagramFrame>
   );
@@ -34,6 +34,7 @@ function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?:
   );
   // The lesson has already shown the instructions, and its panel leaves little space for the controls.
   const isSandbox = useViewState(isExploringLesson);
+  const { name } = useAction("view-history");
   const areDotsHidden = useViewState(hidesDots);
   const Chart = areDotsHidden ? PlainHistory : HistoryExercise;
   const operations = history?.operations ?? [];
@@ -45,8 +46,8 @@ function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?:
   );
   return (
     <DiagramFrame
-      name={DIAGRAM_NAME}
-      title={history?.values.find((value) => value !== undefined)?.name ?? DIAGRAM_NAME}
+      name={name}
+      title={history?.values.find((value) => value !== undefined)?.name ?? name}
       note={isSandbox || operations.length === 0 ? null : help}
       detail={(replica) => (
         <PriceDetail copy={copies.find(({ replicaId }) => replicaId === replica)} history={history} />

@@ -1,9 +1,11 @@
 /** The tools of the message diagram: what it shows, its scale, the export, and its place on the page. */
+
 import { median } from "d3";
 import { Columns2, Minus, Plus, Square, X } from "lucide-react";
 import { type ReactNode, useRef } from "react";
 import { clampBetween } from "../../../layout/geometry.ts";
 import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
+import { selectItemNoun } from "../../../store/itemNoun.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { moveFocus } from "../../shared/controls/moveFocus.ts";
@@ -38,7 +40,7 @@ function chooseScale(content: DiagramContent | undefined): number {
 
 export function Toolbar({ content, title, scope, onScope, pixelsPerMs, onScale, isNarrow }: ToolbarProps): ReactNode {
   const isBeside = useViewState((state) => state.view === "both");
-  const noun = useViewState(({ config }) => (config?.workload.dataset === "products" ? "product" : "item"));
+  const noun = useViewState(selectItemNoun);
   const openView = useViewState((state) => state.openView);
   const bar = useRef<HTMLDivElement>(null);
   useRovingTabIndex(bar);
@@ -57,7 +59,7 @@ export function Toolbar({ content, title, scope, onScope, pixelsPerMs, onScale, 
           label="Messages of"
           value={scope}
           choices={[
-            { value: "item", label: `This ${noun}` },
+            { value: "item", label: `This ${noun.singular}` },
             { value: "everything", label: "Everything" },
           ]}
           onChoose={onScope}

@@ -1,9 +1,11 @@
 /** The Write panel: writes and reads one item through a chosen client, and lists how each request ended. */
+
 import { type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { type DatasetName, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { sendItemRequest } from "../../../../controllers/following/itemRequests.ts";
 import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
+import { selectItemNoun } from "../../../../store/itemNoun.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { RowFinder } from "../../../files/importVectors/RowFinder.tsx";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
@@ -21,9 +23,9 @@ import { useItems } from "./useItems.ts";
 import "./writePanel.css";
 
 const ITEM_KINDS = {
-  products: { kind: "product", noun: "Product", rewrite: "Rewrite text", create: "New product" },
-  colours: { kind: "colour", noun: "Item", rewrite: "Change colour", create: "New colour" },
-  imported: { kind: "row", noun: "Item", rewrite: "Rewrite", create: "New item" },
+  products: { kind: "product", rewrite: "Rewrite text", create: "New product" },
+  colours: { kind: "colour", rewrite: "Change colour", create: "New colour" },
+  imported: { kind: "row", rewrite: "Rewrite", create: "New item" },
 } as const;
 
 interface OpenForm {
@@ -34,7 +36,8 @@ interface OpenForm {
 
 function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode {
   const services = useServices();
-  const { kind, noun, rewrite, create } = ITEM_KINDS[isImportedDataset(dataset) ? "imported" : dataset];
+  const { kind, rewrite, create } = ITEM_KINDS[isImportedDataset(dataset) ? "imported" : dataset];
+  const noun = useViewState(selectItemNoun);
   const item = useChosenItem();
   const id = useViewState((state) => state.chosenItem);
   const client = useViewState(
@@ -63,7 +66,7 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
     <>
       <div className="write-head row flex-none gap-1">
         {form === undefined ? (
-          <ItemChooser label={noun} item={item} list={list} problemId={problemId} />
+          <ItemChooser label={noun.capitalized} item={item} list={list} problemId={problemId} />
         ) : (
           <h3 className="large">{form.title}</h3>
         )}

@@ -8,6 +8,7 @@ import { showSentSearch } from "../../../../controllers/search/search.ts";
 import { describeSimilarityMetric } from "../../../../controllers/search/searchQueries.ts";
 import { displayName } from "../../../../names/shownNames.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/search/clientSearchText.ts";
+import { selectItemNoun } from "../../../../store/itemNoun.ts";
 import { describeReadPath } from "../../../../store/search/readPrediction.ts";
 import { selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
@@ -55,6 +56,7 @@ export default function RanksAndOptions(): ReactNode {
   const comparison = useViewState((state) => state.comparison);
   const services = useServices();
   const config = useViewState((state) => state.config);
+  const noun = useViewState(selectItemNoun);
   if (comparison === undefined || config === undefined)
     return <ResultSourceCaption label="Preview:">searching…</ResultSourceCaption>;
   return (
@@ -69,7 +71,7 @@ export default function RanksAndOptions(): ReactNode {
       <ClientSection cluster={config.cluster} />
       {config.cluster.searchIndex === undefined ? null : <HnswSearchPath comparison={comparison} />}
       <LinkButton isStandalone onPress={() => services.store.getState().openResult(undefined)}>
-        Product page and search counts
+        {noun.capitalized} page and search counts
       </LinkButton>
     </div>
   );

@@ -91,7 +91,7 @@ export function NprobeControl() {
         </>
       ) : null}
       {isOnMap ? null : (
-        <LinkButton onPress={() => services.store.getState().openView("map")}>Show all products on a map</LinkButton>
+        <LinkButton onPress={() => services.store.getState().openView("map")}>Show all items on a map</LinkButton>
       )}
       <LinkButton onPress={() => toggleShardingStrategy(services)}>
         {isBySimilarity ? "Shard by hash again" : "Shard by similarity"}

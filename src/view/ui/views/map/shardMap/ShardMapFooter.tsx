@@ -56,7 +56,7 @@ export function ShardMapFooter({ scene, search, isBySimilarity, hasShardLegend }
       <p className="map-regions-note">
         {isBySimilarity
           ? `In all ${formatCount(dimension)} dimensions, each shard is one contiguous area.`
-          : "Each letter is a product, labelled with its shard."}
+          : "Each letter is an item, labelled with its shard."}
       </p>
     </div>
   );

@@ -5,6 +5,7 @@ import { type FormEvent, type Ref, useEffect, useImperativeHandle, useRef } from
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { setTextQuery } from "../../../../controllers/search/search.ts";
 import { isSearchedByItem, selectDataset } from "../../../../controllers/search/searchQueries.ts";
+import { selectItemNoun } from "../../../../store/itemNoun.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useSearchFocus } from "../../../shared/controls/useSearchFocus.ts";
@@ -23,12 +24,6 @@ interface FieldNames {
   readonly placeholder: string | undefined;
 }
 
-const PRODUCT_LABELS: FieldNames = {
-  form: "Search",
-  field: "Search products",
-  placeholder: "Search by text",
-};
-const ITEM_LABELS: FieldNames = { ...PRODUCT_LABELS, field: "Search items" };
 const COLOUR_LABELS: FieldNames = {
   form: "Search",
   field: "Search for a colour",
@@ -68,6 +63,7 @@ interface SearchFieldProps {
 function TextQueryField({ ref, id, focusRequests = 0, showsLabel, describedBy, names }: SearchFieldProps) {
   const services = useServices();
   const dataset = useViewState(selectDataset);
+  const noun = useViewState(selectItemNoun);
   const isColour = dataset === "colours";
   const query = useViewState((state) => state.query);
   const { text: queryText, label, problem } = query;
@@ -82,8 +78,8 @@ function TextQueryField({ ref, id, focusRequests = 0, showsLabel, describedBy, n
     return state.query.text === typed && state.runId === runId && input.current !== null;
   };
   useImperativeHandle(ref, () => ({ flush }));
-  const { form, field, placeholder } =
-    names ?? (isColour ? COLOUR_LABELS : isImportedDataset(dataset) ? ITEM_LABELS : PRODUCT_LABELS);
+  const textLabels = { form: "Search", field: `Search ${noun.plural}`, placeholder: "Search by text" };
+  const { form, field, placeholder } = names ?? (isColour ? COLOUR_LABELS : textLabels);
   const input = useRef<HTMLInputElement>(null);
   const isExample = query.isExample === true && typed === undefined;
   // The example query may arrive after the field has focus. Select it, so that typing replaces it.

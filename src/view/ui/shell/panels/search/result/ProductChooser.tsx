@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../../model/protocol/item.ts";
 import { selectDataset } from "../../../../../controllers/search/searchQueries.ts";
+import { selectItemNoun } from "../../../../../store/itemNoun.ts";
 import { RowFinder } from "../../../../files/importVectors/RowFinder.tsx";
 import { SelectField } from "../../../../shared/controls/SelectField.tsx";
 import { useServices, useViewState } from "../../../../shared/hooks/appContext.ts";
@@ -13,6 +14,7 @@ import type { ProductList } from "./useProducts.ts";
 export function ProductChooser({ list, product }: { readonly list: ProductList; readonly product: Item }): ReactNode {
   const { store } = useServices();
   const dataset = useViewState(selectDataset);
+  const noun = useViewState(selectItemNoun);
   const receipts = useViewState((state) => state.receipts);
   const openItem = (item: Item | undefined): void => store.getState().openResult(item);
   if (isImportedDataset(dataset)) {
@@ -23,7 +25,7 @@ export function ProductChooser({ list, product }: { readonly list: ProductList; 
   }
   return (
     <SelectField
-      label="Product"
+      label={noun.capitalized}
       value={product.id}
       choices={(list.items.some(({ id }) => id === product.id) ? list.items : [product, ...list.items]).map(
         ({ id, payload }) => ({ value: id, label: payload.name }),
