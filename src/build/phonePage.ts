@@ -34,6 +34,8 @@ export const phonePagePlugin: Plugin = {
 
 /** Modules that the phones' worker imports but does not need, and the file that replaces each. */
 export const PHONE_WORKER_REPLACEMENTS = {
+  "src/data/embeddings/wordEmbedder.ts": "src/phone/run/replacements/importedFiles.ts",
+  "src/data/importing/parseOptions.ts": "src/phone/run/replacements/importedFiles.ts",
   "src/data/link/legacyScript.ts": "src/phone/run/replacements/legacyScript.ts",
   "src/data/scenarios/validation/crossValidation.ts": "src/phone/run/replacements/crossValidation.ts",
   "src/data/scenarios/validation/synonyms.ts": "src/phone/run/replacements/synonyms.ts",

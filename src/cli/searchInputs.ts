@@ -3,9 +3,9 @@ import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import type { DataFileResult, ImportResult } from "../data/importing/fileReading.ts";
 import { listColumnSamples } from "../data/texts/recognition.ts";
 import { findEmbedderDimension, hasWords } from "../data/texts/textEmbedder.ts";
-import type { TextFile } from "../data/texts/textFile.ts";
+import { CURRENT_TEXT_VERSION, type TextFile } from "../data/texts/textFile.ts";
 import { describeUnreadableTexts } from "../data/texts/unreadableTexts.ts";
-import type { EmbedderName, ParseOptions } from "../model/protocol/dataset.ts";
+import type { EmbedderName, ParseOptions, TextVersion } from "../model/protocol/dataset.ts";
 import { isModelPresent, loadEmbedder } from "./embedders.ts";
 import { embedTexts, printNotes } from "./embedTexts.ts";
 import { InputError } from "./exit.ts";
@@ -99,14 +99,15 @@ async function embedForQueryVectors(
     throw new InputError(
       `${queryFile.path} has vectors, but ${file.path} has texts. Search with --query TEXT, or name the model of the query vectors with --embedder.`,
     );
-  const readQueries = (textVersion: ParseOptions["textVersion"]): Promise<DataFileResult> =>
+  const readQueries = (textVersion: TextVersion): Promise<DataFileResult> =>
     queryFile.readQueryVectors(parseOptions, findEmbedderDimension(embedder, { textVersion }));
-  // Vectors that were saved with the first lexical embedder still need it.
-  const newestResult = await readQueries(parseOptions.textVersion);
-  const legacyResult = newestResult.ok ? newestResult : await readQueries(parseOptions.textVersion ?? 1);
-  const queries = unwrapVectors(queryFile, legacyResult.ok ? legacyResult : newestResult);
-  const content = unwrapImport(file, await readItems(file, parseOptions));
-  const items = "vectors" in content ? content : await embedTexts(content, await loadEmbedder(embedder, queries.data));
+  // Query vectors from the first lexical embedder need items from the same one.
+  const isLegacy = embedder === "lexical" && (await readQueries(1)).ok;
+  const textVersion = parseOptions.textVersion ?? (isLegacy ? 1 : CURRENT_TEXT_VERSION);
+  const queries = unwrapVectors(queryFile, await readQueries(textVersion));
+  const content = unwrapImport(file, await readItems(file, { ...parseOptions, textVersion }));
+  const items =
+    "vectors" in content ? content : await embedTexts(content, await loadEmbedder(embedder, content.source));
   return { items, queries, embedder };
 }
 

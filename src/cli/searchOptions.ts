@@ -43,7 +43,11 @@ export const SEARCH_OPTIONS = {
     description: "embedder that made the file's vectors; skips the check of three texts",
     default: "detected",
   },
-  "text-version": { value: "1|2", description: "1 reads and embeds texts as release 0.8.0 did", default: 2 },
+  "text-version": {
+    value: "N",
+    description: "version of the rules for texts; 1 reads and embeds them as release 0.8.0 did",
+    default: 2,
+  },
   "id-column": { value: "NAME|N", description: "column that holds the ids, by name or number", default: "detected" },
   "vector-columns": {
     value: "A-B",

@@ -15,9 +15,9 @@ export const WORD_DIMENSION = 1_024;
 const TERM_SALTS = [16, 17, 18, 19, 20, 21, 22, 23];
 /** This many of them take the term as it is spelled, and the others its singular: "leaves" prefers "leaves" to "leave". */
 const SPELLING_POSITIONS = 2;
-/** The whole term's share of its squared length. The fragments have the rest. */
-const WHOLE_TERM_SHARE = 0.5;
-/** Longer words tend to be rarer, so a term's weight grows up to this length. */
+/** The whole word's share of its squared weight. Its fragments have the rest. */
+const WHOLE_WORD_SHARE = 0.5;
+/** Longer words tend to be rarer, so a word's weight grows up to this length. */
 const MAX_WEIGHTED_LENGTH = 10;
 
 /** Words such as "how" and "not" say little about a topic, but they tell one question from another. */
@@ -28,31 +28,52 @@ const MORE_FUNCTION_WORDS = new Set(
   what where which while who why will would d ll m re t ve`.split(/\s+/),
 );
 
-const SPACELESS_RUN = new RegExp(`([${SPACELESS_RANGES}]+)`, "u");
+const SPACELESS_RUN = new RegExp(`[${SPACELESS_RANGES}]+`, "gu");
 const CHARACTER_WITH_MARKS = /\P{M}\p{M}*/gu;
+/** Thai, Lao, Tibetan, Burmese and Khmer have letters, so their words are longer than those of Chinese or Korean. */
+const FIRST_SYLLABIC_CHARACTER = "\u3000";
+/** The squared weights of sequences of one, two and three characters. A word's squared weight is its length. */
+const ENERGIES_OF_LETTERS = [0.5, 2, 4];
+const ENERGIES_OF_SYLLABLES = [2, 3];
+/** A sequence that stands by itself, as a short query does, is surely a word. */
+const WHOLE_RUN_FACTOR = 4;
 
-/** Gives each character and each pair of neighbours, because any of them may be a word: "电脑" gives 电, 电脑 and 脑. */
-function splitSpacelessRun(run: string): readonly string[] {
-  const characters = run.match(CHARACTER_WITH_MARKS) ?? [];
-  return [...characters, ...characters.slice(1).map((character, index) => characters[index] + character)];
+interface Terms {
+  readonly words: readonly string[];
+  /** The short sequences of characters in scripts without spaces, with their squared weights. */
+  readonly sequences: ReadonlyMap<string, number>;
 }
 
-/** The units that a search matches: words, and the parts of texts in scripts without spaces. */
-export function splitTerms(text: string): readonly string[] {
-  // Splitting at a captured run puts the runs at the odd positions.
-  return splitWords(text)
-    .flatMap((word) => word.split(SPACELESS_RUN).flatMap((part, index) => (index % 2 ? splitSpacelessRun(part) : part)))
-    .filter((term) => term !== "");
+/** Without spaces, any short sequence may be a word: "用电脑" gives 用, 电, 脑, 用电 and 电脑. Repetitions do not count. */
+function splitTerms(text: string): Terms {
+  const spacedText = splitWords(text).join(" ");
+  const sequences = new Map<string, number>();
+  for (const [run] of spacedText.matchAll(SPACELESS_RUN)) {
+    const characters = run.match(CHARACTER_WITH_MARKS) ?? [];
+    const energies = run < FIRST_SYLLABIC_CHARACTER ? ENERGIES_OF_LETTERS : ENERGIES_OF_SYLLABLES;
+    for (const [extra, energy] of energies.entries())
+      for (let start = 0; start + extra < characters.length; start += 1) {
+        const sequence = characters.slice(start, start + extra + 1).join("");
+        const factor = sequence === run ? WHOLE_RUN_FACTOR : 1;
+        sequences.set(sequence, Math.max(sequences.get(sequence) ?? 0, energy * factor));
+      }
+  }
+  return { words: spacedText.replace(SPACELESS_RUN, " ").match(/\S+/g) ?? [], sequences };
 }
 
-function isFunctionWord(term: string): boolean {
-  return isStopWord(term) || MORE_FUNCTION_WORDS.has(term);
+function isFunctionWord(word: string): boolean {
+  return isStopWord(word) || MORE_FUNCTION_WORDS.has(word);
 }
 
-/** The terms of a query in the singular, without words such as "how" unless it has no others. */
-export function listKeywords(query: string): readonly string[] {
-  const terms = splitTerms(query);
-  return (terms.every(isFunctionWord) ? terms : terms.filter((term) => !isFunctionWord(term))).map(singular);
+/** True if one of the texts has a term of the query. Words such as "how" count only in a query without others. */
+export function shareKeywords(query: string, texts: readonly string[]): boolean {
+  const [wanted, found] = [splitTerms(query), splitTerms(texts.join(" "))];
+  const keywords = wanted.words.filter((word) => !isFunctionWord(word));
+  const stems = new Set(found.words.map(singular));
+  return (
+    (keywords.length > 0 ? keywords : wanted.words).some((word) => stems.has(singular(word))) ||
+    [...wanted.sequences.keys()].some((sequence) => found.sequences.has(sequence))
+  );
 }
 
 /** Adds a vector of squared length `energy`. A hash's remainder gives the position, and its highest bit the sign. */
@@ -64,19 +85,24 @@ function addHashes(sums: Float64Array, hashes: readonly number[], energy: number
   }
 }
 
-/** A term that occurs n times counts 1 + ln n times. */
+function hashTerm(spelling: string, stem = spelling): readonly number[] {
+  return TERM_SALTS.map((salt, index) => textHash(index < SPELLING_POSITIONS ? spelling : stem, salt));
+}
+
+/** A word that occurs n times counts 1 + ln n times. */
 export function embedWords(text: string): EmbeddingResult {
+  const { words, sequences } = splitTerms(text);
   const counts = new Map<string, number>();
-  for (const term of splitTerms(text)) counts.set(term, (counts.get(term) ?? 0) + 1);
+  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
   const sums = new Float64Array(WORD_DIMENSION);
-  for (const [term, count] of counts) {
-    const stem = singular(term);
-    const weight = (1 + ln(count)) * (isFunctionWord(term) ? FUNCTION_WORD_WEIGHT : 1);
+  for (const [word, count] of counts) {
+    const stem = singular(word);
+    const weight = (1 + ln(count)) * (isFunctionWord(word) ? FUNCTION_WORD_WEIGHT : 1);
     const energy = weight * weight * Math.min(stem.length, MAX_WEIGHTED_LENGTH);
-    const termHashes = TERM_SALTS.map((salt, index) => textHash(index < SPELLING_POSITIONS ? term : stem, salt));
-    addHashes(sums, termHashes, energy * WHOLE_TERM_SHARE);
-    addHashes(sums, hashFragments(stem), energy * (1 - WHOLE_TERM_SHARE));
+    addHashes(sums, hashTerm(word, stem), energy * WHOLE_WORD_SHARE);
+    addHashes(sums, hashFragments(stem), energy * (1 - WHOLE_WORD_SHARE));
   }
+  for (const [sequence, energy] of sequences) addHashes(sums, hashTerm(sequence), energy);
   const vector = tryNormalize(sums);
   return vector === undefined ? EMPTY_TEXT_ERROR : { ok: true, vector };
 }

@@ -96,6 +96,12 @@ const QUESTION_RULES = {
     isAnswered: (context) => precedesStatement(context) || context.line.text !== context.line.boldStart,
     minCount: 2,
   },
+  /** "1. When do you open?" and "2. I lost my card.", each after an empty line and above lines without numbers. */
+  numberedParagraphs: {
+    marks: (line) => LIST_NUMBER.test(line.text) && line.startsParagraph,
+    isAnswered: ({ next }) => next !== undefined && !LIST_NUMBER.test(next.text),
+    minCount: 3,
+  },
   /** "1. When do you open?" above "At nine.", but not above "2. We open at nine." */
   numberedQuestions: {
     marks: (line) => LIST_NUMBER.test(line.text) && isQuestion(line),
@@ -123,6 +129,12 @@ function fitsDocument({ marks, isAnswered, minCount }: QuestionRule, lines: read
   return questions.filter(isAnswered).length >= Math.max(minCount, questions.length * MIN_ANSWERED_SHARE);
 }
 
+/** "### On Windows" below "## How do I install it?", or "## A: At nine." A title such as "# Need help?" has no answer. */
+function belongsToAnswer(heading: DocumentLine, { isQuestion: isOpen, level, lines }: Section): boolean {
+  const isSubheading = level > 1 && (heading.headingLevel ?? 0) > level;
+  return isOpen && (isSubheading || (lines.length === 1 && hasAnswerLabel(heading)));
+}
+
 /** Each question and each heading begins a section, except for the subheadings of an answer. */
 export function splitSections(lines: readonly DocumentLine[]): readonly Section[] {
   const rule = Object.values<QuestionRule>(QUESTION_RULES).find((candidate) => fitsDocument(candidate, lines));
@@ -131,9 +143,7 @@ export function splitSections(lines: readonly DocumentLine[]): readonly Section[
     const current = sections.at(-1);
     const { text, headingLevel: level = LOWEST_HEADING_LEVEL } = line;
     const isMarked = rule?.marks(line) ?? false;
-    // A title such as "# Need help?" heads the whole document, not an answer.
-    const isInAnswer = hasAnswerLabel(line) || (current?.isQuestion && current.level > 1 && level > current.level);
-    if (current === undefined || isMarked || (line.headingLevel !== undefined && !isInAnswer))
+    if (current === undefined || isMarked || (line.headingLevel !== undefined && !belongsToAnswer(line, current)))
       sections.push({ lines: [text], level, isQuestion: isMarked });
     else current.lines.push(text);
   }

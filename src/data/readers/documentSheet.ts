@@ -12,7 +12,9 @@ export const MAX_DOCUMENT_BYTES = 20_000_000;
 const SNIFF_BYTES = 100_000;
 
 function readPlainLines(lines: readonly string[]): readonly DocumentLine[] {
-  return lines.flatMap((text, index) => (text === "" ? [] : { text, startsParagraph: !lines[index - 1] }));
+  // A row of dashes underlines the line above it, or separates two paragraphs.
+  const textLines = lines.map((text) => text.trim()).filter((text) => !/^[-=_*~]{3,}$/.test(text));
+  return textLines.flatMap((text, index) => (text === "" ? [] : { text, startsParagraph: !textLines[index - 1] }));
 }
 
 /** Markdown that was saved as ".txt" shows itself by headings such as "## Delivery". */
@@ -30,17 +32,9 @@ function isItem({ lines, isQuestion }: Section): boolean {
   return isQuestion || lines.length > 1;
 }
 
-async function findSections(text: string, extension: string): Promise<readonly Section[] | undefined> {
-  const unifiedText = text.replace(/\r{1,2}\n|\r/g, "\n");
-  const lines = unifiedText.split("\n").map((line) => line.trim());
-  if (isMostlyTable(lines)) return undefined;
-  const sections = splitSections(
-    isMarkdown(lines, extension)
-      ? (await import("./markdownLines.ts")).readMarkdownLines(unifiedText)
-      : readPlainLines(lines),
-  );
-  // A list below a single title is still one item on each line.
-  return sections.some(({ isQuestion }) => isQuestion) || sections.filter(isItem).length > 1 ? sections : undefined;
+/** A list below a single title is still one item on each line. */
+function isDocument(sections: readonly Section[]): boolean {
+  return sections.some(({ isQuestion }) => isQuestion) || sections.filter(isItem).length > 1;
 }
 
 /** Undefined for a list or a table, and for invalid UTF-8, which their reader reports with its line. */
@@ -49,19 +43,22 @@ export async function readDocumentSheet(bytes: Uint8Array, extension: string): P
   const text = isTooLarge
     ? new TextDecoder().decode(bytes.subarray(0, SNIFF_BYTES))
     : tryDecodeUtf8(bytes.subarray(textStart(bytes)));
-  const sections = text === undefined ? undefined : await findSections(text, extension);
-  if (sections === undefined) return undefined;
+  const lines = text?.split(/\r{1,2}\n|[\r\n]/);
+  if (lines === undefined || isMostlyTable(lines)) return undefined;
+  const markdown = isMarkdown(lines, extension) ? await import("./markdownLines.ts") : undefined;
+  const sections = splitSections(markdown?.readMarkdownLines(lines.join("\n")) ?? readPlainLines(lines));
+  if (!isDocument(sections)) return undefined;
   if (isTooLarge)
     rejectFile(
       `At most ${MAX_DOCUMENT_BYTES / 1e6} MB of headings or questions with their texts can be loaded: split the file, or export it as CSV.`,
     );
-  const rows = sections.filter(isItem).map(({ lines }) => [lines.join("\n")]);
-  const titles = sections.filter((section) => !isItem(section)).flatMap(({ lines }) => lines);
+  const rows = sections.filter(isItem).map((section) => [section.lines.join("\n")]);
+  const titles = sections.filter((section) => !isItem(section)).flatMap((section) => section.lines);
   return {
     header: undefined,
     width: 1,
     sample: rows.slice(0, SAMPLE_ROWS),
-    documentRow: sections.some(({ isQuestion }) => isQuestion) ? "question with its answer" : "heading with its text",
+    documentFormat: markdown ? "markdown" : "plain",
     feed({ addRow }) {
       for (const [index, row] of rows.entries()) addRow(row, index / rows.length);
       const note = `Left out: ${formatCountedNoun(titles.length, "title")} with no text below, first ${quoteCell(titles[0] ?? "")}.`;

@@ -85,6 +85,8 @@ function isEmbeddingList(column: SheetColumn): boolean {
 export function looksLikeEmbedding({ sheet, columns }: SheetSurvey, vector: readonly SheetColumn[]): boolean {
   const [firstColumn] = vector;
   if (firstColumn === undefined || sheet.form === "matrix") return true;
+  // The result of a query to Chroma has one distance for each of its items.
+  if (sheet.path?.at(-1) === "distances" || firstColumn.name === "distances") return false;
   if (vector.length === 1) return !isNumeric(firstColumn.kind) && isEmbeddingList(firstColumn);
   const texts = columns.filter(({ kind }) => kind === "text");
   const hasQuantities = vector.some(({ name }) => isQuantityName(name));

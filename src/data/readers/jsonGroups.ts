@@ -1,7 +1,8 @@
 /** Collects the items of a JSON file that sorts them into groups, at any depth: categories with their questions. */
 import { ANSWER_NAMES, BODY_NAMES, HEADING_NAMES, QUESTION_NAMES } from "./columnNames.ts";
+import { findTextPaths } from "./jsonTextPaths.ts";
 import { EACH_ELEMENT, type JsonVectorPath } from "./jsonVectorPaths.ts";
-import { childEntries, isNested } from "./nestedValues.ts";
+import { childAt, childEntries, isNested } from "./nestedValues.ts";
 import { SAMPLE_ROWS } from "./sheet.ts";
 import { rankColumnName, readCellText } from "./textColumns.ts";
 
@@ -45,9 +46,16 @@ function findItems(root: unknown, maxParts: number): readonly Item[] {
 }
 
 /** Empty if the items are in a single list or dictionary, which the other paths find. */
-export function findGroupedPaths(root: unknown): readonly JsonVectorPath[] {
+function findGroupedPaths(root: unknown): readonly JsonVectorPath[] {
   const [first, ...others] = findItems(root, SAMPLE_ROWS);
   if (first === undefined || others.every(({ container }) => container === first.container)) return [];
   const rows = findItems(root, Number.POSITIVE_INFINITY).map(({ record }) => record);
   return [{ steps: [EACH_ELEMENT], isList: false, rows, groupPath: first.path }];
+}
+
+export function findItemPaths(root: unknown): readonly JsonVectorPath[] {
+  // Chroma answers queries with one group for each: `{"ids": [["a"]], "documents": [["At nine."]]}`.
+  if (["ids", "documents"].every((key) => Array.isArray(childAt(childAt(root, key), "0"))))
+    return [{ steps: ["documents", EACH_ELEMENT, EACH_ELEMENT], isList: false }];
+  return [...findTextPaths(root), ...findGroupedPaths(root)];
 }

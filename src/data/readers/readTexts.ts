@@ -6,7 +6,7 @@ import { readDocumentSheet } from "./documentSheet.ts";
 import { holdsRowsOfNumbers, looksLikeEmbedding, suggestsVectors } from "./embeddingDetection.ts";
 import { BINARY_EXTENSION, TABLE_EXTENSION } from "./fileExtension.ts";
 import { type ContentReader, readBeginning, readFileContent } from "./fileFormats.ts";
-import { findGroupedPaths } from "./jsonGroups.ts";
+import { findItemPaths } from "./jsonGroups.ts";
 import { readJsonSheets } from "./jsonTables.ts";
 import { findTextPaths } from "./jsonTextPaths.ts";
 import { readProseSheet } from "./proseSheet.ts";
@@ -54,10 +54,7 @@ const TEXT_FORMATS: Omit<ContentReader<never>, "readSheets"> = {
     if (BINARY_EXTENSION.test(extension) || extension === "vec") rejectVectorFormat();
     const prefix = readBeginning(text);
     if (/json/.test(extension) || SURELY_JSON.test(prefix))
-      return readJsonSheets(text, choices, extension, (value) => [
-        ...findTextPaths(value),
-        ...(choices.textVersion === 1 ? [] : findGroupedPaths(value)),
-      ]);
+      return readJsonSheets(text, choices, extension, choices.textVersion === 1 ? findTextPaths : findItemPaths);
     const documentSheet = mayBeDocument(extension, choices) ? await readDocumentSheet(text, extension) : undefined;
     if (documentSheet !== undefined) return [documentSheet];
     const dump = extension === "sql" || SURELY_SQL.test(prefix) ? readSqlDumpSheets(text) : undefined;
@@ -94,8 +91,10 @@ function formatTableName({ sheet }: SheetSurvey): string {
 
 /** True if a table holds the chosen one, as categories do, or supplies some of its columns, as Chroma's "ids" do. */
 function isPartOf({ sheet: chosen }: SheetSurvey, { sheet: { path = [] } }: SheetSurvey): boolean {
-  const suppliesColumns = chosen.fields?.some(({ origin, names }) => origin === "beside" && names[0] === path.at(-1));
-  return suppliesColumns === true || (chosen.isGrouped === true && path[0] === chosen.path?.[0]);
+  const listsBeside = chosen.fields?.flatMap(({ origin, names }) => (origin === "beside" ? names[0] : [])) ?? [];
+  // Chroma's "included" only names its other lists.
+  const ownLists = listsBeside.includes("ids") ? [...listsBeside, "included"] : listsBeside;
+  return ownLists.includes(path.at(-1)) || (chosen.isGrouped === true && path[0] === chosen.path?.[0]);
 }
 
 /** Takes the items of groups, or else the table with the most text, among those that have the user's columns. */
@@ -148,9 +147,12 @@ function chooseIds(survey: SheetSurvey, choices: VectorReadOptions): SheetColumn
 
 /** For example: `Ids: "id". Embedded texts: "question" and "answer".` */
 function describeChoice({ survey, columns, otherTables }: TextChoice, id: SheetColumn | undefined): string {
-  const describe = ({ index, name }: SheetColumn): string => (name ? quoteCell(name) : `column ${index + 1}`);
+  const describe = ({ index, name }: SheetColumn): string => {
+    const label = name || formatTableName(survey);
+    return label ? quoteCell(label) : `column ${index + 1}`;
+  };
   const texts = isPlainList(survey)
-    ? `each ${survey.sheet.documentRow ?? (survey.sheet.fields ? "string" : "line")}`
+    ? `each ${survey.sheet.documentFormat ? "question or heading with the text below it" : survey.sheet.fields ? "string" : "line"}`
     : columns.map(describe).join(" and ");
   const table = otherTables.length > 0 && formatTableName(survey);
   return `Ids: ${id ? describe(id) : "row numbers"}. Embedded texts: ${texts}${table ? ` of ${quoteCell(table)}` : ""}.`;

@@ -56,8 +56,8 @@ export interface Sheet {
   readonly form?: "typed" | "matrix" | "record" | "columns" | undefined;
   /** True if the rows were collected from the groups of a JSON file. */
   readonly isGrouped?: boolean;
-  /** What each row is, if the sheet was made from a document: "question with its answer". */
-  readonly documentRow?: string;
+  /** Set if the rows are the sections of a document. Those of Markdown have only their visible text. */
+  readonly documentFormat?: "markdown" | "plain";
   /** The estimated number of rows, for which memory is reserved. */
   readonly rowCount?: number;
   /** Reads a number in a text, if the table has a notation of its own. */

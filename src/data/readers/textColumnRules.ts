@@ -68,7 +68,8 @@ export function guessTextIdColumn(survey: SheetSurvey, { textVersion }: VectorRe
   if (firstColumn === undefined || secondColumn === undefined) return undefined;
   // Chroma's "ids" may be any strings.
   const chromaIds = survey.columns.find(({ name }) => name === "ids");
-  if (chromaIds && isDistinct(chromaIds) && textVersion !== 1) return chromaIds;
+  const hasOtherTexts = listTextColumns(survey).some((column) => column !== chromaIds);
+  if (textVersion !== 1 && chromaIds && isDistinct(chromaIds) && hasOtherTexts) return chromaIds;
   const mayBeId = (column: SheetColumn): boolean =>
     isNamedId(survey, column) && (textVersion === 1 || !holdsSpacelessPhrases(column));
   const columns = survey.columns.map(

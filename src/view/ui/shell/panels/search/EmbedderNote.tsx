@@ -1,7 +1,6 @@
 /** Says how a typed query is matched with imported items. */
 import type { ReactNode } from "react";
-import { singular } from "../../../../../data/embeddings/lexicalEmbedder.ts";
-import { listKeywords, splitTerms } from "../../../../../data/embeddings/wordEmbedder.ts";
+import { shareKeywords } from "../../../../../data/embeddings/wordEmbedder.ts";
 import { EMBEDDERS } from "../../../../../data/texts/textEmbedder.ts";
 import { describeUnreadableTexts } from "../../../../../data/texts/unreadableTexts.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
@@ -24,12 +23,10 @@ function describeModel({ query, search }: ViewState): string {
 /** A vector search returns its nearest items even if they have nothing in common with the query. */
 function WordMatch(): ReactNode {
   const comparison = useViewState((state) => state.comparison);
-  const words = listKeywords(useViewState((state) => state.answeredQuery.text));
-  const rows = comparison === undefined || words.length === 0 ? [] : buildSearchTable(comparison).rows;
-  const resultWords = new Set(
-    rows.flatMap(({ item: { payload } }) => (payload.kind === "row" ? splitTerms(payload.text).map(singular) : [])),
-  );
-  const isUnrelated = rows.length > 0 && !words.some((word) => resultWords.has(word));
+  const query = useViewState((state) => state.answeredQuery.text);
+  const rows = comparison === undefined || query.trim() === "" ? [] : buildSearchTable(comparison).rows;
+  const texts = rows.flatMap(({ item: { payload } }) => (payload.kind === "row" ? payload.text : []));
+  const isUnrelated = rows.length > 0 && !shareKeywords(query, texts);
   return isUnrelated ? <b className="text-main">No result has your keywords.</b> : "Matches words.";
 }
 
