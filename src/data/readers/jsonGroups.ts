@@ -6,11 +6,17 @@ import { childAt, childEntries, isNested } from "./nestedValues.ts";
 import { SAMPLE_ROWS } from "./sheet.ts";
 import { rankColumnName, readCellText } from "./textColumns.ts";
 
-interface Item {
-  readonly record: object;
-  /** The keys that lead to the record, without positions in lists. */
+/** Where a value stands in its file. */
+interface Position {
+  /** The keys that lead to it, without positions in lists. */
   readonly path: readonly string[];
-  readonly container: object | undefined;
+  readonly container?: object;
+  /** True if its container is itself inside a list. */
+  readonly isInGroup?: boolean;
+}
+
+interface Item extends Position {
+  readonly record: object;
   readonly isQuestion: boolean;
 }
 
@@ -23,34 +29,42 @@ function hasTextFields(record: object, ...nameLists: readonly (readonly string[]
 }
 
 /** Looks at no more than `maxParts` parts of each list or record. */
-function collectItems(value: object, maxParts: number, path: readonly string[], container?: object): readonly Item[] {
-  const isList = Array.isArray(value);
+function collectItems(value: object, maxParts: number, position: Position): readonly Item[] {
+  const { path } = position;
+  const [isList, isInList] = [Array.isArray(value), Array.isArray(position.container)];
   if (!isList && hasTextFields(value, QUESTION_NAMES, ANSWER_NAMES))
-    return [{ record: value, path, container, isQuestion: true }];
+    return [{ ...position, record: value, isQuestion: true }];
+  const inside = { container: value, isInGroup: position.isInGroup || isInList };
   const parts = [...childEntries(value, maxParts)].flatMap(([key, part]) =>
-    isNested(part) ? [collectItems(part, maxParts, isList ? path : [...path, key], value)] : [],
+    isNested(part) ? [collectItems(part, maxParts, { ...inside, path: isList ? path : [...path, key] })] : [],
   );
+  const groupCount = parts.filter((items) => items.length > 0).length;
   // If only a few products have questions, the products are no groups.
-  if (isList) return parts.filter((items) => items.length > 0).length * 2 < parts.length ? [] : parts.flat();
-  if (parts.some((items) => items.length > 0)) return parts.flat();
-  const isGrouped = Array.isArray(container) && GROUPED_PATH.test(path.join("."));
-  return isGrouped && hasTextFields(value, HEADING_NAMES, BODY_NAMES)
-    ? [{ record: value, path, container, isQuestion: false }]
-    : [];
+  if (isList && groupCount * 2 < parts.length) return [];
+  if (isList || groupCount > 0) return parts.flat();
+  const isItem = isInList && GROUPED_PATH.test(path.join(".")) && hasTextFields(value, HEADING_NAMES, BODY_NAMES);
+  return isItem ? [{ ...position, record: value, isQuestion: false }] : [];
 }
 
 /** Other records beside questions are something else, such as contacts. */
 function findItems(root: unknown, maxParts: number): readonly Item[] {
-  const items = isNested(root) ? collectItems(root, maxParts, []) : [];
+  const items = isNested(root) ? collectItems(root, maxParts, { path: [] }) : [];
   return items.some(({ isQuestion }) => isQuestion) ? items.filter(({ isQuestion }) => isQuestion) : items;
 }
 
-/** Empty if the items are in a single list or dictionary, which the other paths find. */
+/** True if the items are one table that `findTextPaths` finds: a list, or a dictionary of records with strings. */
+function arePlainRows([first, ...others]: readonly Item[]): boolean {
+  if (first?.container === undefined) return true;
+  const hasString = [...childEntries(first.record)].some(([, part]) => typeof part === "string");
+  const isTable = Array.isArray(first.container) || hasString;
+  return isTable && !first.isInGroup && others.every(({ container }) => container === first.container);
+}
+
 function findGroupedPaths(root: unknown): readonly JsonVectorPath[] {
-  const [first, ...others] = findItems(root, SAMPLE_ROWS);
-  if (first === undefined || others.every(({ container }) => container === first.container)) return [];
-  const rows = findItems(root, Number.POSITIVE_INFINITY).map(({ record }) => record);
-  return [{ steps: [EACH_ELEMENT], isList: false, rows, groupPath: first.path }];
+  if (arePlainRows(findItems(root, SAMPLE_ROWS))) return [];
+  const items = findItems(root, Number.POSITIVE_INFINITY);
+  const groupKeys = [...new Set(items.flatMap(({ path }) => path.slice(0, 1)))];
+  return [{ steps: [EACH_ELEMENT], isList: false, rows: items.map(({ record }) => record), groupKeys }];
 }
 
 export function findItemPaths(root: unknown): readonly JsonVectorPath[] {

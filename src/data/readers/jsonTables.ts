@@ -157,8 +157,8 @@ function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices
   };
   const isAnswer = path.length === 0 && /^(?:rows|columns)$/.test(choices.vectorColumns ?? "") && isKeyed;
   return {
-    path: isAnswer ? [choices.vectorColumns ?? ""] : (vectorPath.groupPath ?? path),
-    isGrouped: vectorPath.groupPath !== undefined,
+    path: isAnswer ? [choices.vectorColumns ?? ""] : path,
+    groupKeys: vectorPath.groupKeys,
     header: fields.map(({ names }) => names.join(".")),
     fields,
     width: fields.length,
@@ -222,7 +222,7 @@ export function readJsonSheets(
     tables.set(JSON.stringify(steps), { ...vectorPath, steps });
   }
   for (const vectorPath of findMore?.(file.value) ?? []) {
-    const key = vectorPath.groupPath ? "groups" : JSON.stringify(vectorPath.steps);
+    const key = vectorPath.groupKeys ? "groups" : JSON.stringify(vectorPath.steps);
     if (!tables.get(key)?.isList) tables.set(key, vectorPath);
   }
   // Produce a sheet anyway, so that column detection can report what the file contains instead of vectors.

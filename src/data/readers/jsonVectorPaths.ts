@@ -21,8 +21,8 @@ export interface JsonVectorPath {
   readonly isList: boolean;
   /** The rows of the path's first list, if the file has them by columns. */
   readonly rows?: unknown;
-  /** Where the first of `rows` is, if they were collected from several groups. */
-  readonly groupPath?: readonly string[];
+  /** Set if `rows` were collected from groups. See `Sheet`. */
+  readonly groupKeys?: readonly string[];
 }
 
 /** Where a value stands: outside of all rows, as a row, or inside one. */

@@ -89,12 +89,16 @@ function formatTableName({ sheet }: SheetSurvey): string {
   return sheet.path?.join(".") ?? "";
 }
 
+function isGrouped({ sheet }: SheetSurvey): boolean {
+  return sheet.groupKeys !== undefined;
+}
+
 /** True if a table holds the chosen one, as categories do, or supplies some of its columns, as Chroma's "ids" do. */
 function isPartOf({ sheet: chosen }: SheetSurvey, { sheet: { path = [] } }: SheetSurvey): boolean {
   const listsBeside = chosen.fields?.flatMap(({ origin, names }) => (origin === "beside" ? names[0] : [])) ?? [];
   // Chroma's "included" only names its other lists.
   const ownLists = listsBeside.includes("ids") ? [...listsBeside, "included"] : listsBeside;
-  return ownLists.includes(path.at(-1)) || (chosen.isGrouped === true && path[0] === chosen.path?.[0]);
+  return ownLists.includes(path.at(-1)) || (chosen.groupKeys?.includes(path[0] ?? "") ?? false);
 }
 
 /** Takes the items of groups, or else the table with the most text, among those that have the user's columns. */
@@ -103,11 +107,7 @@ function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): Text
   const surveys = sheets
     .filter(({ sample }) => sample.length > 0)
     .map((sheet) => surveySheet(sheet, {}))
-    .toSorted(
-      (a, b) =>
-        Number(b.sheet.isGrouped === true) - Number(a.sheet.isGrouped === true) ||
-        estimateTextSize(b) - estimateTextSize(a),
-    );
+    .toSorted((a, b) => Number(isGrouped(b)) - Number(isGrouped(a)) || estimateTextSize(b) - estimateTextSize(a));
   if (surveys.length === 0) rejectFile("The file has no rows.");
   const chooseBy = (find: (survey: SheetSurvey) => readonly SheetColumn[] | undefined) =>
     surveys.map((survey) => ({ survey, columns: find(survey) ?? [] })).filter(({ columns }) => columns.length > 0);
@@ -191,7 +191,7 @@ async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptio
     columns: survey.sheet.header?.filter(Boolean) ?? [],
     notes: [
       ...notes,
-      survey.sheet.isGrouped === true && "The names and descriptions of the groups are not embedded.",
+      isGrouped(survey) && "The names and descriptions of the groups are not embedded.",
       otherTables.length > 0 && `Other tables with texts are left out: ${formatColumnNames(otherTables)}.`,
       ...(choices.queries ? [] : describeUnusedColumns(choice, id)),
     ].filter((note) => note !== false),
