@@ -1,26 +1,37 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { InputError, reportProblem } from "../../src/cli/exit.ts";
+import { findModelFolder } from "../../src/cli/model/modelFolder.ts";
 import { findNearestRows } from "../../src/cli/nearestRows.ts";
 import { prepareSearch } from "../../src/cli/searchInputs.ts";
 import { readSearchOptions } from "../../src/cli/searchOptions.ts";
 import { saveWithVectors } from "../../src/data/importing/savedVectors.ts";
-import { lexicalEmbedder } from "../../src/data/texts/textEmbedder.ts";
+import { legacyLexicalEmbedder, lexicalEmbedder } from "../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../src/data/texts/textFile.ts";
+import { MODEL_FILES } from "../../src/host/texts/modelFiles.ts";
 import { isLongSuite } from "../support/cases.ts";
 import { type CliResult, runCommand } from "../support/commandLine.ts";
 import { MODEL_SKIP_REASON } from "../support/realModel.ts";
 import { createTextFolder, hideModel } from "./textHelpers.ts";
 
-const { table } = await embedTextFile(
-  { source: { file: "a", bytes: 0 }, ids: ["a", "b"], texts: ["my refund", "my password"] },
-  lexicalEmbedder,
-);
+const TEXTS = { source: { file: "a", bytes: 0 }, ids: ["a", "b"], texts: ["my refund", "my password"] };
+const STYLED_TAG = "<p style='background-color: transparent; font-family: Helvetica'>";
+const { table } = await embedTextFile(TEXTS, lexicalEmbedder);
+const { table: legacyTable } = await embedTextFile(TEXTS, legacyLexicalEmbedder);
+const legacySaved = await saveWithVectors(legacyTable).blob.text();
 const saved = await saveWithVectors(table).blob.text();
 const FILES = {
   "queries.txt": "my refund, please\nreset password\nmy refund, please\n",
   "saved.jsonl": saved,
   "unnamed.jsonl": saved.replaceAll('"replicascope_embedder":"lexical",', ""),
-  "lexical.json": JSON.stringify([[...table.vectors.subarray(0, 256)]]),
+  "lexical.json": JSON.stringify([[...table.vectors.subarray(0, 1_024)]]),
+  "legacy.json": JSON.stringify([[...legacyTable.vectors.subarray(0, 256)]]),
+  "legacy.jsonl": legacySaved,
+  "legacyUnnamed.jsonl": legacySaved.replaceAll('"replicascope_embedder":"lexical",', ""),
+  "thai.txt": "ห้องสมุดเปิดกี่โมง\nพิมพ์รายงานได้ที่ไหน\nคืนหนังสือช้าต้องทำอย่างไร\n",
+  "chroma.sqlite3": "SQLite format 3\0",
+  "shop.csv": `Title,Body (HTML)\n${["Warm gloves", "An electric kettle"].map((text, row) => `Model ${row},"${STYLED_TAG.repeat(40)}${text}</p>"`).join("\n")}`,
   "bare.json": JSON.stringify([Array.from({ length: 384 }, (_, at) => Math.sin(at))]),
   "small.jsonl": '{"id":"a","text":"Green tea","embedding":[0.6,-0.8,0.1]}\n',
   "long.txt": `A short text about tea.\n${"Many more words follow. ".repeat(80)}\n`,
@@ -35,17 +46,18 @@ function search(args: string): Promise<CliResult> {
 }
 
 /** Calls the command's functions, because a new process takes far longer to start and to compile the model's runtime. */
-async function searchInProcess(args: string) {
+async function searchInProcess(args: string, files: Readonly<Record<string, string>> = {}) {
   const home = process.cwd();
   let err = "";
   const printError = vi.spyOn(console, "error").mockImplementation((line) => {
     err += `${line}\n`;
   });
-  process.chdir(createTextFolder(FILES));
+  process.chdir(createTextFolder({ ...FILES, ...files }));
   try {
     const options = readSearchOptions(`--k 1 --file ${args}`.split(" "));
     const { items, queries, embedder } = await prepareSearch(options);
-    return { code: 0, found: findNearestRows(items, queries, options.k).map(({ ids }) => ({ ids, embedder })), err };
+    const found = findNearestRows(items, queries, options.k).map(({ ids }) => ({ ids, embedder }));
+    return { code: 0, found, texts: items.texts, dimensions: [items.data.dimension, queries.data.dimension], err };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const code = reportProblem(error.message);
@@ -93,6 +105,12 @@ describe("search without the model", () => {
     ],
     ["faq.csv --query-file faq.csv --text-column answer", ["password", "refund", "delivery"]],
     ["faq.csv --query-file lexical.json --embedder lexical --text-column question", ["refund"]],
+    ["faq.csv --query-file legacy.json --embedder lexical --text-column question", ["refund"]],
+    ["saved.jsonl --query-file legacy.json --embedder lexical", ["a"]],
+    ["legacy.jsonl --query-file lexical.json --embedder lexical", ["a"]],
+    ["legacy.jsonl --query password", ["b"]],
+    ["legacyUnnamed.jsonl --query password", ["b"]],
+    ["legacyUnnamed.jsonl --query password --query-embedder lexical", ["b"]],
     ["saved.jsonl --query-file queries.txt", ["a", "b", "a"]],
     ["unnamed.jsonl --query password", ["b"]],
     ["small.jsonl --query tea --embedder lexical", ["a"]],
@@ -104,7 +122,7 @@ describe("search without the model", () => {
     ["faq.csv --query ?! --embedder minilm", /^--query: query 1 has no letters/],
     ["faq.csv --query-file empty.txt --embedder minilm", /^empty.txt: The file is empty/],
     ["faq.csv --query-file empty.txt", /^empty.txt: The file is empty/],
-    ["faq.csv --query-file lexical.json --embedder minilm", /has 256 numbers; the data has 384/],
+    ["faq.csv --query-file lexical.json --embedder minilm", /has 1024 numbers; the data has 384/],
     ["faq.csv --query-file lexical.json", /^(?!.*--vector-columns).*--query TEXT/],
     ["faq.csv --query-file gap.txt", /^gap.txt: Line 3 has no letters/],
     ["faq.csv --query-file gap.txt --text-column answer", /^gap.txt: Line 3 has no letters/],
@@ -115,6 +133,9 @@ describe("search without the model", () => {
     ["faq.csv --query tea --text-column title", /title.*question/],
     ["faq.csv --query tea --text-column question+answr", /"answr" matches no column.*answer\. Did you mean "answer"\?/],
     ["faq.csv --query tea --text-column question,answer", /Join several columns with "\+"/],
+    ["faq.csv --query tea --text-version 3", /must be 2, or 1/],
+    [". --query tea", /is a folder, not a file\. To export a Chroma collection.*collection\.get/],
+    ["chroma.sqlite3 --query tea", /SQLite.*To export a Chroma collection.*collection\.get/],
     ["faq.csv --query stop hackers", /"hackers"\. Put quotes/],
     ["none.csv --query tea", /^none.csv cannot be read: there is no such file\n$/],
     ["faq.csv --query tea --embedder meaning", /minilm \(searches by meaning\) or lexical \(matches words\)/],
@@ -122,11 +143,20 @@ describe("search without the model", () => {
     ["faq.csv --query tea --query-file queries.txt", /not both/],
     ["faq.csv --query tea --embedder lexical --vector-columns 2", /only one of them/],
     ["small.jsonl --query tea", /have 3 numbers, so they are not from all-MiniLM-L6-v2.*--embedder/],
-    ["small.jsonl --query-file saved.jsonl", /256 numbers; the data has 3/],
+    ["small.jsonl --query-file saved.jsonl", /1024 numbers; the data has 3/],
     ["bare.json --query tea", /no texts.*--query-embedder minilm/],
     ["bare.json --query tea --embedder minilm", /--query-embedder/],
     ["bare.json --query tea --query-embedder lexical", /have 384 numbers/],
   ])("refuses %s", expectRefusal);
+
+  it.each([
+    ["faq.csv", 1_024],
+    ["faq.csv --text-version 1", 256],
+    ["legacy.jsonl --embedder lexical", 256],
+    ["legacy.jsonl --embedder lexical --text-version 2", 1_024],
+  ])("embeds %s in %i dimensions", async (args, dimension) => {
+    expect((await searchInProcess(`${args} --query tea`)).dimensions).toEqual([dimension, dimension]);
+  });
 
   it("reports a damaged model instead of matching words", async () => {
     hideModel({ "tokenizer.json": "{" });
@@ -155,7 +185,39 @@ describe.skipIf(MODEL_SKIP_REASON !== undefined)("search with the model", () => 
     ["all-MiniLM-L6-v2.jsonl --query login", ["password"]],
     ["all-MiniLM-L12-v2.jsonl --query password --query-embedder minilm", ["password"]],
     ["bare.json --query tea --query-embedder minilm", ["0"]],
+    ["shop.csv --query mittens --query tea", ["0", "1"]],
   ])("answers %s", (args, ids) => expectFound(args, "minilm", ids));
+
+  it("searches a script that the model cannot read by words, and warns if the model is chosen", async () => {
+    const { found, err } = await searchInProcess("thai.txt --query พิมพ์รายงาน");
+    expect(found).toEqual([{ ids: ["1"], embedder: "lexical" }]);
+    expect(err).toMatch(/cannot read.*The lexical embedder is used instead/);
+    expect((await searchInProcess("thai.txt --query tea --embedder minilm")).err).toMatch(/thai.txt: .* cannot read/);
+  });
+
+  it("has no words outside the Latin script in its vocabulary, which the check of texts relies on", () => {
+    const { model } = JSON.parse(readFileSync(join(findModelFolder(), MODEL_FILES.tokenizer.path), "utf8"));
+    const words = Object.keys(model.vocab).filter((token) => /^[^\p{Script=Latin}\P{L}]{2}/u.test(token));
+    expect(words).toEqual([]);
+  });
+
+  it.each(["Chroma", "a table"])("checks each text column of %s, and shows the embedded one", async (kind) => {
+    const lines = readFileSync(join(import.meta.dirname, "fixtures/all-MiniLM-L6-v2.jsonl"), "utf8")
+      .trim()
+      .split("\n");
+    const rows = lines.map((line, row) => ({ ...JSON.parse(line), title: `Leaflet number ${row}` }));
+    const chroma = {
+      ids: rows.map(({ id }) => id),
+      embeddings: rows.map(({ embedding }) => embedding),
+      documents: rows.map(({ text }) => text),
+      metadatas: rows.map(({ title }) => ({ title })),
+    };
+    const file = kind === "Chroma" ? chroma : rows.map(({ text, ...row }) => ({ ...row, content: text }));
+    expect(await searchInProcess("a.json --query login", { "a.json": JSON.stringify(file) })).toMatchObject({
+      found: [{ ids: ["password"], embedder: "minilm" }],
+      texts: chroma.documents,
+    });
+  });
 
   it("does not mistake all-MiniLM-L12-v2 for its own model", () =>
     expectRefusal("all-MiniLM-L12-v2.jsonl --query login", /do not match all-MiniLM-L6-v2.*--query-embedder/));

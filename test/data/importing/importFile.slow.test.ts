@@ -320,6 +320,13 @@ describe("options", () => {
 });
 
 describe("limits", () => {
+  it("opens as many saved rows as can be embedded, although they have more numbers than other vector files may", async () => {
+    const { table } = await embedTextFile(await readAsTexts("a.txt", "tea"), lexicalEmbedder);
+    const line = await saveWithVectors(table).blob.text();
+    const lines = Array.from({ length: MAX_ROWS + 1 }, (_, row) => line.replace('"id":"0"', `"id":"${row}"`));
+    expect((await readProblem("a.jsonl", lines.join("")))?.message).toMatch(/^Line 50001 exceeds the limit of 50000/);
+  });
+
   it.each([
     ["50,001 rows", "some text\n".repeat(MAX_ROWS + 1)],
     ["20,000,000 characters", `${"some text ".repeat(100)}\n`.repeat(MAX_TOTAL_CHARACTERS / 990)],

@@ -60,7 +60,7 @@ describe("a file saved with vectors", () => {
 
   it("is ordinary JSON Lines", async () => {
     const read = await readVectors("faq.jsonl", await save(await embed(["tea", "milk"])));
-    expect(read).toMatchObject({ table: { ids: ["q0", "q1"], texts: ["tea", "milk"], dimension: 256 } });
+    expect(read).toMatchObject({ table: { ids: ["q0", "q1"], texts: ["tea", "milk"], dimension: 1_024 } });
   });
 
   it.each([
@@ -69,7 +69,7 @@ describe("a file saved with vectors", () => {
     [/"q1"/, "1", "Line 2 needs the strings"],
     [/lexical/, "bert", "Line 1 names no known embedder"],
     [/"lexical"/, "null", "Line 2 names another embedder"],
-    [/lexical/, "minilm", "Line 1 has 256 numbers instead of 384"],
+    [/lexical/, "minilm", "Line 1 has 1024 numbers instead of 384"],
     [/\[[^,]+/, "[null", 'Line 1 has no usable "embedding"'],
   ])("is refused when %s becomes %j", async (from, to, message) => {
     const bytes = await save(await embed(["tea", "milk"]), (text) => text.replace(from, to));

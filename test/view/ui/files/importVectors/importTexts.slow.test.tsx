@@ -14,8 +14,9 @@ import { setTextQuery } from "../../../../../src/view/controllers/search/search.
 import { EMPTY_QUERY } from "../../../../../src/view/store/search/searchState.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
 import { NO_TRAFFIC } from "../../../../../src/view/store/traffic.ts";
-import { openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";
+import { installFileDrop, openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";
 import { restoreSearch } from "../../../../../src/view/ui/shell/share/savedSearch.ts";
+import releasedRuns from "../../../../released/texts.json";
 import { aConfig, aFrame, healthyTrio } from "../../../../support/frames.ts";
 import { renderDialogs } from "../../../../support/renderDialogs.tsx";
 import { PollingPanel } from "../../../../support/renderPanel.tsx";
@@ -74,6 +75,73 @@ describe("importing texts", () => {
     expect(screen.getByText(/"question" and "answer"/)).toBeVisible();
     await waitFor(() => expect(screen.getByText(/matches words/)).toHaveTextContent(NO_MODEL));
     expect(await start(app)).toMatchObject({ writesPerSecond: 0, dataset: { rows: 10, embedder: "lexical" } });
+  });
+
+  it("starts with Meaning if the site has the model, and names the download before it begins", async () => {
+    const load = vi.fn(async () => standInModel);
+    const app = await drop(FAQ_CSV, createInlineEmbedding(load));
+    expect(screen.getByRole("button", { name: "Meaning", pressed: true })).toBeVisible();
+    expect(screen.getByText(/downloads 39 MB/)).toBeVisible();
+    expect(load).not.toHaveBeenCalled();
+    expect(await start(app)).toMatchObject({ dataset: { embedder: "minilm", textVersion: 2 } });
+  });
+
+  it("keeps the choice of Words for other columns, but not for another file", async () => {
+    const app = await drop(FAQ_CSV, withModel());
+    await click(app, "Words", "Choose columns…", "Apply");
+    expect(await screen.findByRole("button", { name: "Words", pressed: true })).toBeVisible();
+    await act(() => openFile(app.services, new File([FAQ_CSV], "other.csv")));
+    expect(await screen.findByRole("button", { name: "Meaning", pressed: true })).toBeVisible();
+  });
+
+  it("starts with Words for a script that the model cannot read, and says why", async () => {
+    const app = await drop("ห้องสมุดเปิดกี่โมง\nพิมพ์รายงานได้ที่ไหน", withModel(), "faq.txt");
+    expect(screen.getByRole("button", { name: "Words", pressed: true })).toBeVisible();
+    expect(screen.getByText(/cannot read/)).not.toHaveTextContent("Choose Meaning");
+    await click(app, "Meaning");
+    expect(screen.getByText(/cannot read/)).toHaveTextContent("Words suits this file better");
+  });
+
+  it("shows escaped markup as text", async () => {
+    await drop('id,text\n1,"<p>Type &lt;img src=x&gt; <b>here</b></p><img src=x>"\n2,Stop if a < b\n');
+    const rows = screen.getByRole("table", { name: "First rows" });
+    expect(rows).toHaveTextContent(/Type <img src=x> here.*Stop if a < b/);
+    expect(rows.querySelector("img, b")).toBeNull();
+  });
+
+  it("says how to export a Chroma collection when a folder is dropped", async () => {
+    const app = await renderPage({});
+    onTestFinished(installFileDrop(app.services));
+    const items = [{ kind: "file", webkitGetAsEntry: () => ({ isDirectory: true }) }];
+    const dataTransfer = { types: ["Files"], files: [new File([], "chroma")], items };
+    act(() => void window.dispatchEvent(Object.assign(new Event("drop"), { dataTransfer })));
+    expect(await screen.findByText(/chroma is a folder.*collection\.get/)).toBeVisible();
+  });
+
+  it("finds the column that the model embedded, and takes its texts", async () => {
+    const rows = ["red boots", "blue tent", "old lamp"].map(async (content, row) => ({
+      id: row,
+      title: `Offer number ${row}`,
+      content,
+      embedding: Array.from((await standInModel.embed(content)).vector),
+    }));
+    const app = await drop(JSON.stringify(await Promise.all(rows)), withModel(), "items.json");
+    await click(app, "Check with the model");
+    expect(await screen.findByText(/These vectors were made by all-MiniLM/)).toBeVisible();
+    expect(screen.getByRole("table", { name: "First rows" })).toHaveTextContent("blue tent");
+    expect(await start(app)).toMatchObject({ dataset: { textColumn: "content", queryEmbedder: "minilm" } });
+  });
+
+  it("opens a run of 0.8.0 with the items that it had", async () => {
+    const { name = "", text = "", file = "", texts } = releasedRuns[0] ?? {};
+    const app = await renderPage({ embeddingService: withModel() });
+    await act(() => openFile(app.services, new File([file], "run.json")));
+    await screen.findByText("A file is missing");
+    await act(() => openFile(app.services, new File([text], name)));
+    await waitFor(() => expect(app.session.opened).toHaveLength(1));
+    const { items } = getLoadedDataset(JSON.parse(file).workload.dataset);
+    expect(items.map(({ drafts }) => drafts[0]?.text)).toEqual(texts);
+    expect(items[0]?.drafts[0]?.embedding).toHaveLength(256);
   });
 
   it("keeps the preview and the run if the model is missing", async () => {
@@ -180,6 +248,12 @@ describe("a run of texts", () => {
     expect(await start(app)).toMatchObject({ dataset: { file: "a.txt", embedder: "minilm", dimension: 384 } });
     await app.emit({ runId: 9, config: app.session.opened[0]?.inputs.config ?? aConfig(3) });
     await waitFor(() => expect(app.store.getState().query.vector).toHaveLength(384));
+  });
+
+  it("says that the model cannot read a query in another script", async () => {
+    const { user, field } = await openRun(standInModel, withModel());
+    await user.type(field, "电脑{Enter}");
+    expect(await screen.findByText(/cannot read this query/)).toBeVisible();
   });
 
   it("keeps the text and offers the search by item if the model is missing", async () => {
