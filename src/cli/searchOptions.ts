@@ -40,7 +40,7 @@ export const SEARCH_OPTIONS = {
   },
   "query-embedder": {
     value: "minilm|lexical",
-    description: "embedder that made the file's vectors; skips the check of three texts",
+    description: "embedder that made the file's vectors; skips the check of its texts",
     default: "detected",
   },
   "text-version": {

@@ -135,6 +135,11 @@ function belongsToAnswer(heading: DocumentLine, { isQuestion: isOpen, level, lin
   return isOpen && (isSubheading || (lines.length === 1 && hasAnswerLabel(heading)));
 }
 
+/** "the hall." directly below "Park behind", in a file whose lines are wrapped. */
+function continuesSentence({ text, startsParagraph }: DocumentLine, { lines }: Section): boolean {
+  return !startsParagraph && /^\p{Ll}/u.test(text) && /[\p{L},]$/u.test(lines.at(-1)?.slice(-1) ?? "");
+}
+
 /** Each question and each heading begins a section, except for the subheadings of an answer. */
 export function splitSections(lines: readonly DocumentLine[]): readonly Section[] {
   const rule = Object.values<QuestionRule>(QUESTION_RULES).find((candidate) => fitsDocument(candidate, lines));
@@ -145,7 +150,7 @@ export function splitSections(lines: readonly DocumentLine[]): readonly Section[
     const isMarked = rule?.marks(line) ?? false;
     if (current === undefined || isMarked || (line.headingLevel !== undefined && !belongsToAnswer(line, current)))
       sections.push({ lines: [text], level, isQuestion: isMarked });
-    else current.lines.push(text);
+    else current.lines.push(continuesSentence(line, current) ? `${current.lines.pop()} ${text}` : text);
   }
   return sections;
 }

@@ -10,6 +10,7 @@ import { formatCountedNoun, rejectFile } from "./vectorTable.ts";
 export const MAX_DOCUMENT_BYTES = 20_000_000;
 /** How much of a larger file shows whether it is a document. */
 const SNIFF_BYTES = 100_000;
+const MAX_TITLE_CHARACTERS = 100;
 
 function readPlainLines(lines: readonly string[]): readonly DocumentLine[] {
   // A row of dashes underlines the line above it, or separates two paragraphs.
@@ -29,7 +30,7 @@ function isMostlyTable(lines: readonly string[]): boolean {
 
 /** A heading without a text of its own is the title of the document, or of a group of questions. */
 function isItem({ lines, isQuestion }: Section): boolean {
-  return isQuestion || lines.length > 1;
+  return isQuestion || lines.length > 1 || lines.some((text) => text.length > MAX_TITLE_CHARACTERS);
 }
 
 /** A list below a single title is still one item on each line. */

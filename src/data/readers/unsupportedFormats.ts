@@ -6,7 +6,7 @@ const SNIFF_BYTES = 1_024;
 
 /** Chroma keeps a collection in a folder, with the texts in an SQLite database and the vectors in an index beside it. */
 export const CHROMA_ADVICE =
-  'To export a Chroma collection, run this in Python and open collection.json: json.dump(collection.get(include=["documents", "metadatas", "embeddings"]), open("collection.json", "w"), default=lambda array: array.tolist())';
+  'To export a Chroma collection, run this in Python and open collection.json: import json; json.dump(collection.get(include=["documents", "metadatas", "embeddings"]), open("collection.json", "w"), default=lambda array: array.tolist())';
 
 /** The first bytes of a file as a text, with one character for each byte. */
 export function readFilePrefix(bytes: Uint8Array): string {

@@ -61,8 +61,8 @@ describe("Markdown", () => {
 
   it("keeps subheadings, questions and code inside an answer", async () => {
     const content =
-      "## How?\n### Linux\n**Root?** No.\n```sh\n# run\nsay '<b>x</b>';\n```\n## Why?\nSo.\n## Licence\nMIT";
-    const texts = ["How?\nLinux\nRoot? No.\n# run\nsay '<b>x</b>';", "Why?\nSo.", "Licence\nMIT"];
+      "## How?\n### Linux\n**Root?** No.\n```sh\n# Run:\nsay '<b>x</b>';\n```\n## Why?\nSo.\n## Licence\nMIT";
+    const texts = ["How?\nLinux\nRoot? No.\n# Run:\nsay '<b>x</b>';", "Why?\nSo.", "Licence\nMIT"];
     expect(await readTexts("a.md", content)).toEqual(texts);
   });
 
@@ -99,10 +99,16 @@ describe("plain text", () => {
 
   it.each([
     [["Q: I lost my card\nA: Call us.\nWhat next?\nWait.", "Q: Why\nA: So."]],
-    [["1. I lost my card and\ncannot pay.\nCall us.", "2. Why?\nSo.", "3. Fees\nNone."]],
+    [["1. I lost my card.\nI cannot pay.\nCall us.", "2. Why?\nSo.", "3. Fees\nNone."]],
     [["When?\nAt nine.\nOr later?\nAt ten.", "Where?\nHere."]],
   ])("keeps the long answers in %j whole", async (texts) => {
     expect(await readTexts("a.txt", texts.join("\n\n"))).toEqual(texts);
+  });
+
+  it("joins a sentence that is wrapped, and keeps a long introduction", async () => {
+    const introduction = "Please read these answers before you write to us. ".repeat(3).trim();
+    const texts = await readTexts("a.txt", `${introduction}\nQ: Where?\nA: Park behind\nthe hall.`);
+    expect(texts).toEqual([introduction, "Q: Where?\nA: Park behind the hall."]);
   });
 
   it("removes the markup in an answer", async () => {
