@@ -3,7 +3,7 @@
  * ratios on one machine, never by absolute times. Optional arguments:
  *
  * - `headless`, `memory`, `comlink`, `page`, `seek`, `following`, `causes`, `search`, `hnsw`, `map`, `link`, `phones`,
- *   `drill`, `drill-50`, `drill-200`, `texts`, `texts-page`: run only these benchmarks.
+ *   `drill`, `drill-50`, `drill-200`, `texts`, `texts-growth`, `texts-page`: run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
  * - `drill-against DIR`: compare the speed of drills with another checkout, which must be built.
@@ -32,6 +32,7 @@ import { benchmarkPhones } from "./phones.ts";
 import { benchmarkSeeking } from "./scrubbing.ts";
 import { benchmarkSearch } from "./search.ts";
 import { benchmarkTextEmbedding } from "./textEmbedding.ts";
+import { benchmarkTextGrowth } from "./textGrowth.ts";
 import { benchmarkTextImport } from "./textImport.ts";
 import { benchmarkWhatIf } from "./whatIf.ts";
 
@@ -46,6 +47,7 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   causes: benchmarkCauses,
   search: benchmarkSearch,
   texts: benchmarkTextEmbedding,
+  "texts-growth": benchmarkTextGrowth,
   "texts-page": benchmarkTextImport,
   hnsw: benchmarkHnsw,
   map: benchmarkEmbeddingMap,
