@@ -134,7 +134,7 @@ describe("search without the model", () => {
     ["faq.csv --query tea --text-column question+answr", /"answr" matches no column.*answer\. Did you mean "answer"\?/],
     ["faq.csv --query tea --text-column question,answer", /Join several columns with "\+"/],
     ["faq.csv --query tea --text-version 3", /must be 2, or 1/],
-    [". --query tea", /is a folder, not a file\. To export a Chroma collection.*collection\.get/],
+    [". --query tea", /is a folder: name a file in it\. To export a Chroma collection.*collection\.get/],
     ["chroma.sqlite3 --query tea", /SQLite.*To export a Chroma collection.*collection\.get/],
     ["faq.csv --query stop hackers", /"hackers"\. Put quotes/],
     ["none.csv --query tea", /^none.csv cannot be read: there is no such file\n$/],

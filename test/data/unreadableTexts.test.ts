@@ -6,7 +6,7 @@ it.each(["ห้องสมุดเปิดกี่โมง", "如何在 Wi
   (text) => expect(describeUnreadableTexts([text, "2024"])).toMatch(/cannot read.* \d+% of the letters/),
 );
 
-it.each([[[]], [["42"]], [["Is the café open? 😀", "Ｗｉ-Ｆｉ"]], [["Our dumplings (饺子) cost 5 µg of gold"]]])(
+it.each([[[]], [["5 µm"]], [["Is the café open? 😀", "Ｗｉ-Ｆｉ"]], [["Our dumplings (饺子) cost 5 µg of gold"]]])(
   "has no objection to %j",
   (texts) => expect(describeUnreadableTexts(texts)).toBeUndefined(),
 );

@@ -19,6 +19,8 @@ const SPELLING_POSITIONS = 2;
 const WHOLE_WORD_SHARE = 0.5;
 /** Longer words tend to be rarer, so a word's weight grows up to this length. */
 const MAX_WEIGHTED_LENGTH = 10;
+/** Multiplies the squared weights in the first line, so that a long answer does not drown its question. */
+const TITLE_FACTOR = 2;
 
 /** Words such as "how" and "not" say little about a topic, but they tell one question from another. */
 const FUNCTION_WORD_WEIGHT = 0.5;
@@ -92,17 +94,20 @@ function hashTerm(spelling: string, stem = spelling): readonly number[] {
 /** A word that occurs n times counts 1 + ln n times. */
 export function embedWords(text: string): EmbeddingResult {
   const { words, sequences } = splitTerms(text);
+  const firstLine = splitTerms(text.split("\n", 1)[0] ?? "");
+  const titleTerms = new Set([...firstLine.words, ...firstLine.sequences.keys()]);
+  const titleFactor = (term: string): number => (titleTerms.has(term) ? TITLE_FACTOR : 1);
   const counts = new Map<string, number>();
   for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
   const sums = new Float64Array(WORD_DIMENSION);
   for (const [word, count] of counts) {
     const stem = singular(word);
     const weight = (1 + ln(count)) * (isFunctionWord(word) ? FUNCTION_WORD_WEIGHT : 1);
-    const energy = weight * weight * Math.min(stem.length, MAX_WEIGHTED_LENGTH);
+    const energy = titleFactor(word) * weight * weight * Math.min(stem.length, MAX_WEIGHTED_LENGTH);
     addHashes(sums, hashTerm(word, stem), energy * WHOLE_WORD_SHARE);
     addHashes(sums, hashFragments(stem), energy * (1 - WHOLE_WORD_SHARE));
   }
-  for (const [sequence, energy] of sequences) addHashes(sums, hashTerm(sequence), energy);
+  for (const [sequence, energy] of sequences) addHashes(sums, hashTerm(sequence), titleFactor(sequence) * energy);
   const vector = tryNormalize(sums);
   return vector === undefined ? EMPTY_TEXT_ERROR : { ok: true, vector };
 }

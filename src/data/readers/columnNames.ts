@@ -114,12 +114,12 @@ export const BODY_NAMES = [
 
 /** Names of columns with the questions that a column of answers belongs to, most likely first. */
 export const QUESTION_NAMES = [
-  ...["question", "q", "query", "prompt", "instruction", "pattern", "utterance", "phrase", "example", "input", "text"],
+  ...["question", "query", "prompt", "instruction", "pattern", "utterance", "phrase", "example", "input", "text"],
   ...["frage", "pregunta", "问题", "問題", "问", "質問", "คำถาม", "질문"],
 ];
 
 export const ANSWER_NAMES = [
-  ...["answer", "a", "response", "reply", "replies"],
+  ...["answer", "response", "reply", "replies"],
   ...["antwort", "réponse", "respuesta", "答案", "回答", "答", "คำตอบ", "답변"],
 ];
 

@@ -1,16 +1,18 @@
 /** Finds the questions among the lines of a document, and divides it into sections. */
+import { countWords } from "./embeddingDetection.ts";
 
 export interface DocumentLine {
   readonly text: string;
   readonly startsParagraph: boolean;
   /** From 1 for the title to {@link LOWEST_HEADING_LEVEL}. Undefined for other lines. */
   readonly headingLevel?: number | undefined;
-  readonly boldStart?: string | undefined;
+  /** The words in bold or italics with which the line begins. */
+  readonly emphasizedStart?: string;
   /** True if the line only links to another part of its page. */
   readonly isPageLink?: boolean;
 }
 
-/** The level of a `<summary>`, and of a question that is not marked as a heading. */
+/** The level of a `<summary>`, of a line in bold, and of a question that is not marked as a heading. */
 export const LOWEST_HEADING_LEVEL = 7;
 
 /** A question or a heading, and the lines below it. */
@@ -34,14 +36,20 @@ interface QuestionRule {
   readonly isAnswered: (context: LineContext) => boolean;
   /** The weaker the evidence of a single question is, the more of them it takes. */
   readonly minCount: number;
+  /** True if the mark is so clear that three questions suffice, however long the rest of the document is. */
+  readonly isExplicit: boolean;
 }
 
 const MIN_ANSWERED_SHARE = 0.8;
+/** With more lines than this for each question, a file is a list in which a few lines look like questions. */
+const MAX_LINES_PER_QUESTION = 15;
+/** In a list, statements are about as long as questions. */
+const LONG_ANSWER_FACTOR = 1.5;
 
-const LABEL_END = String.raw`(?: ?-?\d+\b|\d*(?: ?[:：、．]|[.)）](?:\s|$)| [-–] ))`;
-/** Matches "Q: ", "Q1 ", "3. Question: " and "问：". */
+const LABEL_END = String.raw`[ -]?\d*(?: ?[:：、．]|[.)）](?:\s|$))`;
+/** Matches "Q: ", "Q1. ", "3. Question: " and "问：". */
 const QUESTION_LABEL = new RegExp(
-  `^(?:\\d+[.)] ?)?(?:[qｑ]|ques|question|frage|pregunta|[问問][题題]?|質問|(?:คำ)?ถาม|질문)${LABEL_END}`,
+  `^(?:\\d+[.)] ?)?(?:[qｑ]|f(?=:)|ques|question|frage|pregunta|[问問][题題]?|質問|(?:คำ)?ถาม|질문)${LABEL_END}`,
   "i",
 );
 const ANSWER_LABEL = new RegExp(
@@ -77,80 +85,98 @@ const QUESTION_RULES = {
     marks: hasQuestionLabel,
     isAnswered: ({ next, afterNext }) => hasAnswerLabel(next) || hasAnswerLabel(afterNext),
     minCount: 1,
+    isExplicit: true,
   },
   /** "## When do you open?" */
   headings: {
     marks: (line) => line.headingLevel !== undefined && isQuestion(line),
     isAnswered: ({ next }) => next !== undefined,
     minCount: 2,
+    isExplicit: true,
   },
   /** "Q1. When do you open?" above "At nine." */
   labelledQuestions: {
     marks: hasQuestionLabel,
     isAnswered: ({ next }) => next !== undefined && !hasQuestionLabel(next),
     minCount: 3,
+    isExplicit: true,
   },
   /** "**When do you open?** At nine." */
-  boldQuestions: {
-    marks: ({ boldStart }) => endsInQuestionMark(boldStart),
-    isAnswered: (context) => precedesStatement(context) || context.line.text !== context.line.boldStart,
+  emphasizedQuestions: {
+    marks: ({ emphasizedStart }) => endsInQuestionMark(emphasizedStart),
+    isAnswered: (context) => precedesStatement(context) || context.line.text !== context.line.emphasizedStart,
     minCount: 2,
+    isExplicit: true,
   },
   /** "1. When do you open?" and "2. I lost my card.", each after an empty line and above lines without numbers. */
   numberedParagraphs: {
-    marks: (line) => LIST_NUMBER.test(line.text) && line.startsParagraph,
+    marks: (line) => LIST_NUMBER.test(line.text) && (line.startsParagraph || isQuestion(line)),
     isAnswered: ({ next }) => next !== undefined && !LIST_NUMBER.test(next.text),
     minCount: 3,
-  },
-  /** "1. When do you open?" above "At nine.", but not above "2. We open at nine." */
-  numberedQuestions: {
-    marks: (line) => LIST_NUMBER.test(line.text) && isQuestion(line),
-    isAnswered: ({ next }) => next !== undefined && !LIST_NUMBER.test(next.text),
-    minCount: 3,
+    isExplicit: false,
   },
   /** "When do you open?" after an empty line, and directly above "At nine." */
   paragraphOpeners: {
     marks: (line) => line.startsParagraph && isQuestion(line),
     isAnswered: (context) => precedesStatement(context) && !context.next?.startsParagraph,
     minCount: 2,
+    isExplicit: false,
   },
-  /** "When do you open?", "At nine.", "Where can I park?", "Behind the hall.", and so on in strict turns. */
-  alternatingLines: {
+  /** "When do you open?" above "At nine." and then the next question, or above a much longer line. */
+  questionsAndStatements: {
     marks: isQuestion,
-    isAnswered: (context) => precedesStatement(context) && (!context.afterNext || isQuestion(context.afterNext)),
+    isAnswered: (context) => {
+      const { line, next, afterNext } = context;
+      const isLong = (next?.text.length ?? 0) > LONG_ANSWER_FACTOR * line.text.length;
+      return precedesStatement(context) && (isLong || afterNext === undefined || isQuestion(afterNext));
+    },
     minCount: 3,
+    isExplicit: false,
   },
 } satisfies Record<string, QuestionRule>;
 
-function fitsDocument({ marks, isAnswered, minCount }: QuestionRule, lines: readonly DocumentLine[]): boolean {
+function fitsDocument(
+  { marks, isAnswered, minCount, isExplicit }: QuestionRule,
+  lines: readonly DocumentLine[],
+): boolean {
   const questions = lines.flatMap((line, index) =>
     marks(line) ? { line, next: lines[index + 1], afterNext: lines[index + 2] } : [],
   );
-  return questions.filter(isAnswered).length >= Math.max(minCount, questions.length * MIN_ANSWERED_SHARE);
+  const count = questions.filter(isAnswered).length;
+  if (count < Math.max(minCount, questions.length * MIN_ANSWERED_SHARE)) return false;
+  if (isExplicit && count >= 3) return true;
+  // Answers rarely ask as many questions as the document answers.
+  return lines.length <= count * MAX_LINES_PER_QUESTION && lines.filter(isQuestion).length <= 2 * count;
 }
 
-/** "### On Windows" below "## How do I install it?", or "## A: At nine." A title such as "# Need help?" has no answer. */
-function belongsToAnswer(heading: DocumentLine, { isQuestion: isOpen, level, lines }: Section): boolean {
-  const isSubheading = level > 1 && (heading.headingLevel ?? 0) > level;
-  return isOpen && (isSubheading || (lines.length === 1 && hasAnswerLabel(heading)));
+export function findQuestionRule(lines: readonly DocumentLine[]): QuestionRule | undefined {
+  return Object.values<QuestionRule>(QUESTION_RULES).find((rule) => fitsDocument(rule, lines));
 }
 
-/** "the hall." directly below "Park behind", in a file whose lines are wrapped. */
-function continuesSentence({ text, startsParagraph }: DocumentLine, { lines }: Section): boolean {
-  return !startsParagraph && /^\p{Ll}/u.test(text) && /[\p{L},]$/u.test(lines.at(-1)?.slice(-1) ?? "");
+/** "### On Windows" below "## How do I install it?", or the first line of an answer: "## A: At nine." or "**Yes**". */
+function belongsToAnswer(heading: DocumentLine, section: Section): boolean {
+  const level = heading.headingLevel ?? 0;
+  // A title such as "# Need help?" heads the whole document.
+  const isSubheading = section.level > 1 && level > section.level;
+  const opensAnswer = section.lines.length === 1 && (level === LOWEST_HEADING_LEVEL || hasAnswerLabel(heading));
+  return section.isQuestion && (isSubheading || opensAnswer);
+}
+
+/** "the hall." directly below "You can park behind", in a file whose lines are wrapped. */
+function continuesSentence({ text, startsParagraph }: DocumentLine, textAbove = ""): boolean {
+  return !startsParagraph && /^\p{Ll}/u.test(text) && /[\p{L},]$/u.test(textAbove) && countWords(textAbove) > 2;
 }
 
 /** Each question and each heading begins a section, except for the subheadings of an answer. */
-export function splitSections(lines: readonly DocumentLine[]): readonly Section[] {
-  const rule = Object.values<QuestionRule>(QUESTION_RULES).find((candidate) => fitsDocument(candidate, lines));
+export function splitSections(lines: readonly DocumentLine[], rule: QuestionRule | undefined): readonly Section[] {
   const sections: Section[] = [];
-  for (const line of lines) {
+  for (const [index, line] of lines.entries()) {
     const current = sections.at(-1);
     const { text, headingLevel: level = LOWEST_HEADING_LEVEL } = line;
     const isMarked = rule?.marks(line) ?? false;
     if (current === undefined || isMarked || (line.headingLevel !== undefined && !belongsToAnswer(line, current)))
       sections.push({ lines: [text], level, isQuestion: isMarked });
-    else current.lines.push(continuesSentence(line, current) ? `${current.lines.pop()} ${text}` : text);
+    else current.lines.push(continuesSentence(line, lines[index - 1]?.text) ? `${current.lines.pop()} ${text}` : text);
   }
   return sections;
 }

@@ -1,69 +1,73 @@
 /** Turns a FAQ in Markdown or plain text into a sheet in which each question stays with its answer. */
 import { textStart, tryDecodeUtf8 } from "./bytes.ts";
-import { quoteCell } from "./cellParsing.ts";
-import { type DocumentLine, type Section, splitSections } from "./documentLines.ts";
+import { formatColumnNames, quoteCell } from "./cellParsing.ts";
+import { type DocumentLine, findQuestionRule, type Section, splitSections } from "./documentLines.ts";
 import { MARKDOWN_EXTENSION } from "./fileExtension.ts";
 import { SAMPLE_ROWS, type Sheet } from "./sheet.ts";
-import { formatCountedNoun, rejectFile } from "./vectorTable.ts";
+import { rejectFile } from "./vectorTable.ts";
 
 /** A document is parsed as a whole, unlike a table or a list. */
-export const MAX_DOCUMENT_BYTES = 20_000_000;
-/** How much of a larger file shows whether it is a document. */
-const SNIFF_BYTES = 100_000;
+export const MAX_DOCUMENT_BYTES = 10_000_000;
+/** How much of a file shows whether it is a document, and how it marks its questions. */
+const SNIFF_CHARACTERS = 200_000;
 const MAX_TITLE_CHARACTERS = 100;
+/** With more lines than this for each heading, a file is a list that has a few titles. */
+const MAX_LINES_PER_HEADING = 60;
 
-function readPlainLines(lines: readonly string[]): readonly DocumentLine[] {
-  // A row of dashes underlines the line above it, or separates two paragraphs.
-  const textLines = lines.map((text) => text.trim()).filter((text) => !/^[-=_*~]{3,}$/.test(text));
-  return textLines.flatMap((text, index) => (text === "" ? [] : { text, startsParagraph: !textLines[index - 1] }));
+const UNDERLINE = /^[-=_*~]{3,}$/;
+const CAPITALS = /^\p{Lu}[\p{Lu} &]{3,40}$/u;
+
+/** A line that stands by itself is the title of a group if it is underlined or in capitals: "REFUNDS". */
+function readPlainLines(text: string): readonly DocumentLine[] {
+  const lines = text.split("\n").map((line) => line.trim());
+  const isEmpty = (line = ""): boolean => line === "" || UNDERLINE.test(line);
+  return lines.flatMap((line, index) => {
+    const [startsParagraph, next = ""] = [isEmpty(lines[index - 1]), lines[index + 1]];
+    const isTitle = startsParagraph && (UNDERLINE.test(next) || (next === "" && CAPITALS.test(line)));
+    return isEmpty(line) ? [] : { text: line, startsParagraph, headingLevel: isTitle ? 1 : undefined };
+  });
 }
 
-/** Markdown that was saved as ".txt" shows itself by headings such as "## Delivery". */
-function isMarkdown(lines: readonly string[], extension: string): boolean {
-  return MARKDOWN_EXTENSION.test(extension) || lines.filter((line) => /^#{2,6} \S/.test(line)).length > 1;
-}
-
-/** A table such as "| Question | Answer |" has columns, even if there are headings above it. */
-function isMostlyTable(lines: readonly string[]): boolean {
-  return lines.filter((line) => line.startsWith("|")).length * 2 > lines.filter(Boolean).length;
-}
-
-/** A heading without a text of its own is the title of the document, or of a group of questions. */
+/** A short line without a text of its own is the title of the document, or of a group of questions. */
 function isItem({ lines, isQuestion }: Section): boolean {
   return isQuestion || lines.length > 1 || lines.some((text) => text.length > MAX_TITLE_CHARACTERS);
 }
 
-/** A list below a single title is still one item on each line. */
-function isDocument(sections: readonly Section[]): boolean {
-  return sections.some(({ isQuestion }) => isQuestion) || sections.filter(isItem).length > 1;
+function toRows(sections: readonly Section[]): readonly (readonly string[])[] {
+  return sections.filter(isItem).map(({ lines }) => [lines.join("\n")]);
 }
 
-/** Undefined for a list or a table, and for invalid UTF-8, which their reader reports with its line. */
+/** Undefined for a list, and for invalid UTF-8, which the reader of lists reports with its line. */
 export async function readDocumentSheet(bytes: Uint8Array, extension: string): Promise<Sheet | undefined> {
   const isTooLarge = bytes.length > MAX_DOCUMENT_BYTES;
-  const text = isTooLarge
-    ? new TextDecoder().decode(bytes.subarray(0, SNIFF_BYTES))
-    : tryDecodeUtf8(bytes.subarray(textStart(bytes)));
-  const lines = text?.split(/\r{1,2}\n|[\r\n]/);
-  if (lines === undefined || isMostlyTable(lines)) return undefined;
-  const markdown = isMarkdown(lines, extension) ? await import("./markdownLines.ts") : undefined;
-  const sections = splitSections(markdown?.readMarkdownLines(lines.join("\n")) ?? readPlainLines(lines));
-  if (!isDocument(sections)) return undefined;
-  if (isTooLarge)
-    rejectFile(
-      `At most ${MAX_DOCUMENT_BYTES / 1e6} MB of headings or questions with their texts can be loaded: split the file, or export it as CSV.`,
-    );
-  const rows = sections.filter(isItem).map((section) => [section.lines.join("\n")]);
-  const titles = sections.filter((section) => !isItem(section)).flatMap((section) => section.lines);
+  const text = (
+    isTooLarge
+      ? new TextDecoder().decode(bytes.subarray(0, SNIFF_CHARACTERS))
+      : tryDecodeUtf8(bytes.subarray(textStart(bytes)))
+  )?.replace(/\r{1,2}\n|\r/g, "\n");
+  if (text === undefined) return undefined;
+  const beginning = text.slice(0, SNIFF_CHARACTERS);
+  // Markdown that was saved as ".txt" shows itself by headings such as "## Delivery".
+  const isMarkdown = MARKDOWN_EXTENSION.test(extension) || (beginning.match(/^#{2,6} \S/gm)?.length ?? 0) > 1;
+  const readLines = isMarkdown ? (await import("./markdownLines.ts")).readMarkdownLines : readPlainLines;
+  const firstLines = readLines(beginning);
+  const rule = findQuestionRule(firstLines);
+  const sample = toRows(splitSections(firstLines, rule));
+  const hasHeadings = isMarkdown && sample.length > 1 && firstLines.length <= sample.length * MAX_LINES_PER_HEADING;
+  if (rule === undefined && !hasHeadings) return undefined;
   return {
     header: undefined,
     width: 1,
-    sample: rows.slice(0, SAMPLE_ROWS),
-    documentFormat: markdown ? "markdown" : "plain",
+    sample: sample.slice(0, SAMPLE_ROWS),
+    documentFormat: isMarkdown ? "markdown" : "plain",
     feed({ addRow }) {
+      if (isTooLarge)
+        rejectFile(`A document may have at most ${MAX_DOCUMENT_BYTES / 1e6} MB: split the file, or export it as CSV.`);
+      const sections = splitSections(readLines(text), rule);
+      const rows = toRows(sections);
       for (const [index, row] of rows.entries()) addRow(row, index / rows.length);
-      const note = `Left out: ${formatCountedNoun(titles.length, "title")} with no text below, first ${quoteCell(titles[0] ?? "")}.`;
-      return titles.length > 0 ? [note] : [];
+      const titles = sections.flatMap((section) => (isItem(section) ? [] : section.lines.map(quoteCell)));
+      return titles.length > 0 ? [`Titles are not embedded: ${formatColumnNames(titles)}.`] : [];
     },
   };
 }

@@ -67,8 +67,10 @@ export function suggestsVectors(column: SheetColumn, { columns }: SheetSurvey): 
 function isEmbeddingList(column: SheetColumn): boolean {
   const { name, cells, kind, rank, packing } = column;
   const lists = cells.map((cell) => parseCellVector(cell, packing)).filter(isPresentVector);
-  if (hasNameWord(column, VECTOR_WORD) || lists.every(({ length }) => length >= WIDE_TABLE_MIN_COLUMNS)) return true;
+  if (hasNameWord(column, VECTOR_WORD)) return true;
+  // A shop's export may have a column of keywords in which every cell is "[]".
   if (lists.every(({ length }) => length === 1)) return rank < 3;
+  if (lists.every(({ length }) => length >= WIDE_TABLE_MIN_COLUMNS)) return true;
   // "9,50" and "1,299.50" are prices.
   if (
     isQuantityName(name) ||
@@ -86,7 +88,7 @@ export function looksLikeEmbedding({ sheet, columns }: SheetSurvey, vector: read
   const [firstColumn] = vector;
   if (firstColumn === undefined || sheet.form === "matrix") return true;
   // The result of a query to Chroma has one distance for each of its items.
-  if (sheet.path?.at(-1) === "distances" || firstColumn.name === "distances") return false;
+  if (sheet.path?.at(-1) === "distances" && sheet.header?.includes("ids")) return false;
   if (vector.length === 1) return !isNumeric(firstColumn.kind) && isEmbeddingList(firstColumn);
   const texts = columns.filter(({ kind }) => kind === "text");
   const hasQuantities = vector.some(({ name }) => isQuantityName(name));

@@ -90,6 +90,7 @@ const EXPORT_ADVICE = "export it as CSV, JSON, an SQL dump, NumPy, Parquet, Arro
 
 function adviseOnFormat(format: string): string {
   if (format.includes("RTF")) return "save it as plain text.";
+  if (format.includes("```")) return "remove those lines, or give a document the extension .md.";
   return format.includes("SQLite") ? `${EXPORT_ADVICE}. ${CHROMA_ADVICE}` : `${EXPORT_ADVICE}.`;
 }
 

@@ -2,74 +2,67 @@
 import { ANSWER_NAMES, BODY_NAMES, HEADING_NAMES, QUESTION_NAMES } from "./columnNames.ts";
 import { findTextPaths } from "./jsonTextPaths.ts";
 import { EACH_ELEMENT, type JsonVectorPath } from "./jsonVectorPaths.ts";
-import { childAt, childEntries, isNested } from "./nestedValues.ts";
+import { childAt, childEntries, childKeys, isNested, isRecord } from "./nestedValues.ts";
 import { SAMPLE_ROWS } from "./sheet.ts";
-import { rankColumnName, readCellText } from "./textColumns.ts";
+import { rankColumnName } from "./textColumns.ts";
 
-/** Where a value stands in its file. */
-interface Position {
-  /** The keys that lead to it, without positions in lists. */
-  readonly path: readonly string[];
-  readonly container?: object;
-  /** True if its container is itself inside a list. */
-  readonly isInGroup?: boolean;
+interface ItemList {
+  readonly records: readonly unknown[];
+  /** The keys that lead to the list, each followed by a dot. */
+  readonly path: string;
+  readonly hasQuestions: boolean;
+  /** True if `findTextPaths` finds the list as a table of its own. */
+  readonly isTable: boolean;
 }
 
-interface Item extends Position {
-  readonly record: object;
-  readonly isQuestion: boolean;
-}
+/** Matches "categories.posts." and "menu.items.", but not "products.reviews.", which belong to their product. */
+const GROUPED_PATH = /(?:categories|sections|groups|topics|chapters)\.[^.]+\.$|\.(?:items|entries|articles)\.$/i;
+/** A record with one of these keys is a product, whose questions are only a part of it. */
+const PRODUCT_KEY = /^(?:price|sku)$/i;
 
-/** Matches "categories.articles" and "menu.items", but not "products.reviews", which belong to their product. */
-const GROUPED_PATH = /(?:categor|section|group|topic|chapter)\w*\.[^.]+$|\.(?:items|entries|articles|children)$/i;
-
-function hasTextFields(record: object, ...nameLists: readonly (readonly string[])[]): boolean {
-  const keys = [...childEntries(record, SAMPLE_ROWS)].filter(([, part]) => readCellText(part)).map(([key]) => key);
-  return nameLists.every((names) => keys.some((key) => Number.isFinite(rankColumnName(key, names))));
+/** True if at least half of the first parts have a key from each list of names. */
+function haveFields(parts: readonly unknown[], ...nameLists: readonly (readonly string[])[]): boolean {
+  const hasFields = (keys: readonly string[]): boolean =>
+    nameLists.every((names) => keys.some((key) => Number.isFinite(rankColumnName(key, names))));
+  const sample = parts.slice(0, SAMPLE_ROWS);
+  return sample.filter((part) => isRecord(part) && hasFields(childKeys(part))).length * 2 >= Math.max(1, sample.length);
 }
 
 /** Looks at no more than `maxParts` parts of each list or record. */
-function collectItems(value: object, maxParts: number, position: Position): readonly Item[] {
-  const { path } = position;
-  const [isList, isInList] = [Array.isArray(value), Array.isArray(position.container)];
-  if (!isList && hasTextFields(value, QUESTION_NAMES, ANSWER_NAMES))
-    return [{ ...position, record: value, isQuestion: true }];
-  const inside = { container: value, isInGroup: position.isInGroup || isInList };
-  const parts = [...childEntries(value, maxParts)].flatMap(([key, part]) =>
-    isNested(part) ? [collectItems(part, maxParts, { ...inside, path: isList ? path : [...path, key] })] : [],
-  );
-  const groupCount = parts.filter((items) => items.length > 0).length;
-  // If only a few products have questions, the products are no groups.
-  if (isList && groupCount * 2 < parts.length) return [];
-  if (isList || groupCount > 0) return parts.flat();
-  const isItem = isInList && GROUPED_PATH.test(path.join(".")) && hasTextFields(value, HEADING_NAMES, BODY_NAMES);
-  return isItem ? [{ ...position, record: value, isQuestion: false }] : [];
+function collectLists(value: unknown, maxParts: number, path: string, isInList: boolean): readonly ItemList[] {
+  const isList = Array.isArray(value);
+  const entries = [...childEntries(value, maxParts)];
+  if (/products\.$/i.test(path) || entries.some(([key]) => PRODUCT_KEY.test(key))) return [];
+  const records = entries.map(([, part]) => part);
+  // A dictionary of records, such as intents by their tags, is a list too.
+  const mayHoldItems = isList || (records.length > 1 && records.every(isRecord));
+  if (mayHoldItems && haveFields(records, [...QUESTION_NAMES, "q"], [...ANSWER_NAMES, "a"])) {
+    const hasString = [...childEntries(records[0])].some(([, part]) => typeof part === "string");
+    return [{ records, path, hasQuestions: true, isTable: !isInList && (isList || hasString) }];
+  }
+  const groups = entries
+    .filter(([, part]) => isNested(part))
+    .map(([key, part]) => collectLists(part, maxParts, isList ? path : `${path}${key}.`, isInList || isList))
+    .filter((lists) => lists.length > 0);
+  // If only a few courses have questions, the courses are no groups.
+  if (!isList || groups.length * 2 >= records.length) return groups.flat();
+  const holdsItems = GROUPED_PATH.test(path) && haveFields(records, HEADING_NAMES, BODY_NAMES);
+  return holdsItems ? [{ records, path, hasQuestions: false, isTable: !isInList }] : [];
 }
 
 /** Other records beside questions are something else, such as contacts. */
-function findItems(root: unknown, maxParts: number): readonly Item[] {
-  const items = isNested(root) ? collectItems(root, maxParts, { path: [] }) : [];
-  return items.some(({ isQuestion }) => isQuestion) ? items.filter(({ isQuestion }) => isQuestion) : items;
-}
-
-/** True if the items are one table that `findTextPaths` finds: a list, or a dictionary of records with strings. */
-function arePlainRows([first, ...others]: readonly Item[]): boolean {
-  if (first?.container === undefined) return true;
-  const hasString = [...childEntries(first.record)].some(([, part]) => typeof part === "string");
-  const isTable = Array.isArray(first.container) || hasString;
-  return isTable && !first.isInGroup && others.every(({ container }) => container === first.container);
-}
-
-function findGroupedPaths(root: unknown): readonly JsonVectorPath[] {
-  if (arePlainRows(findItems(root, SAMPLE_ROWS))) return [];
-  const items = findItems(root, Number.POSITIVE_INFINITY);
-  const groupKeys = [...new Set(items.flatMap(({ path }) => path.slice(0, 1)))];
-  return [{ steps: [EACH_ELEMENT], isList: false, rows: items.map(({ record }) => record), groupKeys }];
+function findItemLists(root: unknown, maxParts: number): readonly ItemList[] {
+  const lists = collectLists(root, maxParts, "", false);
+  return lists.some(({ hasQuestions }) => hasQuestions) ? lists.filter(({ hasQuestions }) => hasQuestions) : lists;
 }
 
 export function findItemPaths(root: unknown): readonly JsonVectorPath[] {
   // Chroma answers queries with one group for each: `{"ids": [["a"]], "documents": [["At nine."]]}`.
   if (["ids", "documents"].every((key) => Array.isArray(childAt(childAt(root, key), "0"))))
     return [{ steps: ["documents", EACH_ELEMENT, EACH_ELEMENT], isList: false }];
-  return [...findTextPaths(root), ...findGroupedPaths(root)];
+  const sampledLists = findItemLists(root, SAMPLE_ROWS);
+  if (sampledLists.length < 2 && sampledLists.every(({ isTable }) => isTable)) return findTextPaths(root);
+  const lists = findItemLists(root, Number.POSITIVE_INFINITY);
+  const [rows, groupPaths] = [lists.flatMap(({ records }) => records), [...new Set(lists.map(({ path }) => path))]];
+  return [...findTextPaths(root), { steps: [EACH_ELEMENT], isList: false, rows, groupPaths }];
 }

@@ -158,7 +158,7 @@ function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices
   const isAnswer = path.length === 0 && /^(?:rows|columns)$/.test(choices.vectorColumns ?? "") && isKeyed;
   return {
     path: isAnswer ? [choices.vectorColumns ?? ""] : path,
-    groupKeys: vectorPath.groupKeys,
+    groupPaths: vectorPath.groupPaths,
     header: fields.map(({ names }) => names.join(".")),
     fields,
     width: fields.length,
@@ -222,7 +222,7 @@ export function readJsonSheets(
     tables.set(JSON.stringify(steps), { ...vectorPath, steps });
   }
   for (const vectorPath of findMore?.(file.value) ?? []) {
-    const key = vectorPath.groupKeys ? "groups" : JSON.stringify(vectorPath.steps);
+    const key = vectorPath.groupPaths ? "groups" : JSON.stringify(vectorPath.steps);
     if (!tables.get(key)?.isList) tables.set(key, vectorPath);
   }
   // Produce a sheet anyway, so that column detection can report what the file contains instead of vectors.

@@ -22,7 +22,7 @@ export interface JsonVectorPath {
   /** The rows of the path's first list, if the file has them by columns. */
   readonly rows?: unknown;
   /** Set if `rows` were collected from groups. See `Sheet`. */
-  readonly groupKeys?: readonly string[];
+  readonly groupPaths?: readonly string[];
 }
 
 /** Where a value stands: outside of all rows, as a row, or inside one. */

@@ -1,7 +1,15 @@
 /** Finds the header of a table of texts. Unlike in `headerDetection.ts`, there may be no numbers to tell it from a row. */
 import { countSpacelessCharacters } from "../embeddings/scripts.ts";
 import { isMissing } from "./cellParsing.ts";
-import { BODY_NAMES, HEADING_NAMES, isIdName, isQuantityName, isVectorName } from "./columnNames.ts";
+import {
+  ANSWER_NAMES,
+  BODY_NAMES,
+  HEADING_NAMES,
+  isIdName,
+  isQuantityName,
+  isVectorName,
+  QUESTION_NAMES,
+} from "./columnNames.ts";
 import { mostFrequent } from "./dialectDetection.ts";
 import { countWords, shareOfCells } from "./embeddingDetection.ts";
 import { rankColumnName } from "./textColumns.ts";
@@ -21,7 +29,6 @@ export interface ProseLayout {
 
 const MAX_TITLE_ROWS = 10;
 const NEARLY_ALL = 0.9;
-const MAX_SPACELESS_NAME_LENGTH = 12;
 const KNOWN_NAMES = [
   ...HEADING_NAMES,
   ...BODY_NAMES,
@@ -164,12 +171,27 @@ export function detectProseLayout(rows: readonly Row[]): ProseLayout {
   return { titles, header, knownNames, width: header.length, evenness: measureEvenness(body, header.length) };
 }
 
-/** Finds "คำถาม,คำตอบ" above much longer texts, whose sentences show themselves neither by spaces nor by a full stop. */
+/** "質問,回答" or "คำถาม,คำตอบ". */
+function namesQuestionsAndAnswers(row: Row): boolean {
+  return [QUESTION_NAMES, ANSWER_NAMES].every((names) => row.some((cell) => names.includes(cell.trim())));
+}
+
+/** "หัวข้อ,รายละเอียด" above texts that are much longer in every column that has no spaces between its words. */
+function isAboveLongerTexts(row: Row, body: readonly Row[]): boolean {
+  const shareAbove = (index: number, length: number): number =>
+    shareOfColumn(body, index, (text) => countSpacelessCharacters(text) > length);
+  const columns = [...row.entries()].filter(([index]) => shareAbove(index, 0) > 0.5);
+  const areLonger = columns.every(([index, cell]) => shareAbove(index, 2 * cell.length) > 0.75);
+  return columns.length > 0 && areLonger && !holdsValues(row);
+}
+
+/** Finds a header where sentences show themselves neither by spaces nor by a full stop. */
 export function findSpacelessHeader(rows: readonly Row[]): Pick<ProseLayout, "titles" | "header"> | undefined {
-  const titles = rows.slice(0, MAX_TITLE_ROWS + 1).findIndex((row) => countFilled(row) > 1);
+  const topRows = rows.slice(0, MAX_TITLE_ROWS + 1);
+  const namedIndex = topRows.findIndex(namesQuestionsAndAnswers);
+  const titles = namedIndex >= 0 ? namedIndex : topRows.findIndex((row) => countFilled(row) > 1);
   const [row = [], ...body] = titles < 0 ? [] : rows.slice(titles);
-  const isAboveLongerTexts = (cell: string, index: number): boolean =>
-    shareOfColumn(body, index, (text) => countSpacelessCharacters(text) > 2 * cell.length) > 0.75;
-  const areNames = !holdsValues(row) && row.every((cell) => cell.length <= MAX_SPACELESS_NAME_LENGTH);
-  return areNames && row.some(isAboveLongerTexts) ? { titles, header: row.map((name) => name.trim()) } : undefined;
+  return namedIndex >= 0 || isAboveLongerTexts(row, body)
+    ? { titles, header: row.map((name) => name.trim()) }
+    : undefined;
 }

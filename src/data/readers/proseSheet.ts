@@ -192,7 +192,7 @@ export function readProseSheet(file: Uint8Array, extension: string, choices: Vec
     extension,
     (choices.queries ? undefined : choices.separator) ?? separator,
   );
-  const lacksHeader = dialectTrial.header === undefined && choices.textVersion !== 1;
+  const lacksHeader = dialectTrial.knownNames < 1 && choices.textVersion !== 1;
   const trial = applyNamedColumns(
     { ...dialectTrial, ...(lacksHeader && findSpacelessHeader(dialectTrial.rows)) },
     choices,

@@ -38,14 +38,20 @@ interface TextChoice extends TextSurvey {
 const SURELY_JSON = /^[[\s]*\{\s*(["'])[^\n]*?\1\s*:|^\[[[\s]*"(?:[^"\\\n]|\\.)*"\s*(?:,|\]\s*$)|^\[\s*\n/;
 const SURELY_SQL = /(?:[=)*`].*|\bstdin);\s*$|\bVALUES\s*\(/im;
 
+/** With a header and this share of rows that have several cells, a file is a table even if it has headings. */
+const MIN_TABLE_ROW_SHARE = 0.8;
+
 function rejectVectorFormat(): never {
   rejectFile("No texts can be read from this file: it holds only vectors, or it is damaged.");
 }
 
 /** A query file has one query on each line, and a user who names a separator or a column has a table. */
-function mayBeDocument(extension: string, { textVersion, queries, separator, textColumn }: VectorReadOptions): boolean {
-  const isTable = TABLE_EXTENSION.test(extension) || extension === "sql" || (separator ?? textColumn) !== undefined;
-  return textVersion !== 1 && !queries && !isTable;
+function mayBeDocument(text: Uint8Array, extension: string, choices: VectorReadOptions): boolean {
+  const { textVersion, queries, separator, textColumn } = choices;
+  if (textVersion === 1 || queries || (separator ?? textColumn) !== undefined) return false;
+  if (TABLE_EXTENSION.test(extension) || extension === "sql") return false;
+  const { header, sample } = readProseSheet(text, extension, choices);
+  return header === undefined || sample.filter((row) => row.length > 1).length <= sample.length * MIN_TABLE_ROW_SHARE;
 }
 
 const TEXT_FORMATS: Omit<ContentReader<never>, "readSheets"> = {
@@ -55,8 +61,8 @@ const TEXT_FORMATS: Omit<ContentReader<never>, "readSheets"> = {
     const prefix = readBeginning(text);
     if (/json/.test(extension) || SURELY_JSON.test(prefix))
       return readJsonSheets(text, choices, extension, choices.textVersion === 1 ? findTextPaths : findItemPaths);
-    const documentSheet = mayBeDocument(extension, choices) ? await readDocumentSheet(text, extension) : undefined;
-    if (documentSheet !== undefined) return [documentSheet];
+    const documentSheet = mayBeDocument(text, extension, choices) && (await readDocumentSheet(text, extension));
+    if (documentSheet) return [documentSheet];
     const dump = extension === "sql" || SURELY_SQL.test(prefix) ? readSqlDumpSheets(text) : undefined;
     return dump ?? [readProseSheet(text, extension, choices)];
   },
@@ -89,25 +95,32 @@ function formatTableName({ sheet }: SheetSurvey): string {
   return sheet.path?.join(".") ?? "";
 }
 
-function isGrouped({ sheet }: SheetSurvey): boolean {
-  return sheet.groupKeys !== undefined;
+/** True if the items of `survey` were collected from `outer`, which holds their groups or is one of them. */
+function holdsGroupsOf(survey: SheetSurvey | undefined, outer: SheetSurvey): boolean {
+  const prefix = outer.sheet.path?.map((key) => `${key}.`).join("") ?? "";
+  const overlaps = (path: string): boolean => path.startsWith(prefix) || prefix.startsWith(path);
+  return outer !== survey && (survey?.sheet.groupPaths?.some(overlaps) ?? false);
 }
 
-/** True if a table holds the chosen one, as categories do, or supplies some of its columns, as Chroma's "ids" do. */
-function isPartOf({ sheet: chosen }: SheetSurvey, { sheet: { path = [] } }: SheetSurvey): boolean {
+/** True if a list of the file is a column of the chosen table, as Chroma's "ids" are. */
+function isColumnOf({ sheet: chosen }: SheetSurvey, { sheet: { path = [] } }: SheetSurvey): boolean {
   const listsBeside = chosen.fields?.flatMap(({ origin, names }) => (origin === "beside" ? names[0] : [])) ?? [];
   // Chroma's "included" only names its other lists.
-  const ownLists = listsBeside.includes("ids") ? [...listsBeside, "included"] : listsBeside;
-  return ownLists.includes(path.at(-1)) || (chosen.groupKeys?.includes(path[0] ?? "") ?? false);
+  return listsBeside.includes(path.at(-1)) || (listsBeside.includes("ids") && path.at(-1) === "included");
 }
 
-/** Takes the items of groups, or else the table with the most text, among those that have the user's columns. */
+/** The table with the most text comes first, but groups never come before their own items. */
+function surveyTables(sheets: readonly Sheet[]): readonly SheetSurvey[] {
+  const surveys = sheets.filter(({ sample }) => sample.length > 0).map((sheet) => surveySheet(sheet, {}));
+  const groupedItems = surveys.find(({ sheet }) => sheet.groupPaths);
+  const measure = (survey: SheetSurvey): number => (holdsGroupsOf(groupedItems, survey) ? 0 : estimateTextSize(survey));
+  return surveys.toSorted((a, b) => measure(b) - measure(a));
+}
+
+/** Takes the first table that has texts, or that has the user's columns. */
 function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): TextChoice {
   const { textColumn: requestedColumn, queries } = choices;
-  const surveys = sheets
-    .filter(({ sample }) => sample.length > 0)
-    .map((sheet) => surveySheet(sheet, {}))
-    .toSorted((a, b) => Number(isGrouped(b)) - Number(isGrouped(a)) || estimateTextSize(b) - estimateTextSize(a));
+  const surveys = surveyTables(sheets);
   if (surveys.length === 0) rejectFile("The file has no rows.");
   const chooseBy = (find: (survey: SheetSurvey) => readonly SheetColumn[] | undefined) =>
     surveys.map((survey) => ({ survey, columns: find(survey) ?? [] })).filter(({ columns }) => columns.length > 0);
@@ -125,7 +138,9 @@ function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): Text
   }
   const { survey, columns } =
     requested ?? guesses[0] ?? rejectFile("No texts were found: the first rows have only ids, numbers or empty cells.");
-  const otherGuesses = guesses.filter((guess) => !isPartOf(survey, guess.survey));
+  const otherGuesses = guesses.filter(
+    (guess) => !holdsGroupsOf(survey, guess.survey) && !isColumnOf(survey, guess.survey),
+  );
   const names = new Set(otherGuesses.map((guess) => formatTableName(guess.survey)));
   // The same names could find other columns in a larger table.
   const columnText = survey === surveys[0] ? formatTextColumns(survey, columns, choices) : undefined;
@@ -191,7 +206,7 @@ async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptio
     columns: survey.sheet.header?.filter(Boolean) ?? [],
     notes: [
       ...notes,
-      isGrouped(survey) && "The names and descriptions of the groups are not embedded.",
+      survey.sheet.groupPaths !== undefined && "The names and descriptions of the groups are not embedded.",
       otherTables.length > 0 && `Other tables with texts are left out: ${formatColumnNames(otherTables)}.`,
       ...(choices.queries ? [] : describeUnusedColumns(choice, id)),
     ].filter((note) => note !== false),

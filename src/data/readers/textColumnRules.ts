@@ -16,6 +16,7 @@ import { profileColumn } from "./idDetection.ts";
 import { isNested } from "./nestedValues.ts";
 import type { SheetColumn, SheetSurvey } from "./sheet.ts";
 import { isPlainList, measureText, OTHER_SUBJECT, rankColumnName, readCellText } from "./textColumns.ts";
+import { rowColumns } from "./vectorColumns.ts";
 import type { VectorReadOptions } from "./vectorTable.ts";
 
 type Columns = readonly SheetColumn[];
@@ -23,7 +24,7 @@ type Columns = readonly SheetColumn[];
 /** A column with a usual name is preferred unless another one has this many times as much text. */
 const NAME_WEIGHT = 3;
 /** Names of people and places are usually shorter. */
-const MIN_SPACELESS_PHRASE_CHARACTERS = 5;
+const MIN_SPACELESS_PHRASE_CHARACTERS = 4;
 
 export function listTextColumns({ columns }: SheetSurvey): Columns {
   return columns.filter(
@@ -67,7 +68,9 @@ export function guessTextIdColumn(survey: SheetSurvey, { textVersion }: VectorRe
   const [firstColumn, secondColumn] = survey.columns;
   if (firstColumn === undefined || secondColumn === undefined) return undefined;
   // Chroma's "ids" may be any strings.
-  const chromaIds = survey.columns.find(({ name }) => name === "ids");
+  const chromaIds = survey.columns.some(({ name }) => name === "id")
+    ? undefined
+    : survey.columns.find(({ name }) => name === "ids");
   const hasOtherTexts = listTextColumns(survey).some((column) => column !== chromaIds);
   if (textVersion !== 1 && chromaIds && isDistinct(chromaIds) && hasOtherTexts) return chromaIds;
   const mayBeId = (column: SheetColumn): boolean =>
@@ -103,12 +106,16 @@ interface Candidates {
 type ColumnRule = (candidates: Candidates) => Columns | undefined;
 
 /** "patterns" and "responses" in a chatbot's intents, which are lists of strings, or "问题" and "答案". */
-const questionsAndAnswers: ColumnRule = ({ survey, columns }) => {
+const questionsAndAnswers: ColumnRule = ({ survey, columns, heading }) => {
   const lists = survey.columns.filter(({ cells }) => cells.some((cell) => Array.isArray(cell) && readCellText(cell)));
+  // "example.query" is only a part of its row.
+  const ownColumns = [...columns, ...lists].filter(({ name }) => !name?.includes("."));
   const [questions, answers] = [QUESTION_NAMES, ANSWER_NAMES].map((names) =>
-    findNamedColumn(survey, [...columns, ...lists], names),
+    findNamedColumn(survey, ownColumns, names),
   );
-  return questions && answers && [questions, answers];
+  // A title beside them remains the item's name, unless it is the name of a group.
+  const titles = rowColumns(survey).filter((column) => column === heading);
+  return questions && answers && [...new Set([...titles, questions, answers])];
 };
 
 /** "title" and "description". */
@@ -145,7 +152,7 @@ const spacelessPair: ColumnRule = ({ columns, heading, body }) => {
   const phrases = columns.filter((column) => holdsSpacelessPhrases(column) && isMostlyDistinct(column));
   const [first, second] = new Set([heading ?? body ?? [], sortByAmountOfText(phrases)].flat());
   if (first === undefined || second === undefined) return undefined;
-  return first === heading || (first !== body && first.index < second.index) ? [first, second] : [second, first];
+  return first === heading || first.index < second.index ? [first, second] : [second, first];
 };
 
 /** "Algebra" rather than its lecturer or its room. */

@@ -62,8 +62,8 @@ export async function readTextRows(
   readOptions: VectorReadOptions,
 ): Promise<TextRows> {
   const { sample, idColumn, onProgress, queries, textVersion } = readOptions;
-  // Markdown's markup is gone already, and what looks like markup there is an example of code.
-  const keepsMarkup = textVersion === 1 || sheet.documentFormat === "markdown";
+  // Markdown's markup is gone already, and what looks like markup there is an example of code, as in a query.
+  const keepsMarkup = textVersion === 1 || queries || sheet.documentFormat === "markdown";
   const removeMarkup = keepsMarkup ? undefined : (await import("./visibleText.ts")).removeMarkup;
   let markupCount = 0;
   const unreadable: string[] = [];

@@ -6,17 +6,35 @@ const INVISIBLE_ELEMENT = /^(?:head|title|script|style|template|noscript|iframe|
 const BLOCK_ELEMENT =
   /^(?:p|div|br|hr|h[1-6]|[uod]l|li|d[td]|table|t[rdh]|caption|blockquote|pre|details|summary|section|article|aside|header|footer|main|nav|address|center|figure|figcaption|option)$/;
 
-/** A closing tag, a comment or an element that needs no closing tag. "a < b" and "List<String>" have none of these. */
-const SURE_MARKUP = /<\/[a-z][\w:-]*\s*>|<!--[^<>]*-->|<(?:br|hr)\s*\/?>|<(?:img|meta|br|hr)\s[^<>]*=|^<(?:p|li)>/i;
+const ELEMENT_WITHOUT_END_TAG = /^(?:br|hr|wbr|p|li|d[td]|t[rdh]|option)$/;
+
+/** A closing tag, a comment, an attribute or a line break. "a < b" and "List<String>" have none of these. */
+const SURE_MARKUP = /<\/[a-z][\w:-]*\s*>|<!--[^<>]*-->|<[a-z]+\s+[\w-]+=["']|<(?:br|hr)\s*\/?>|<img\s|^<(?:p|li)>/i;
 const CHARACTER_REFERENCE = /&(?:[a-z][a-z\d]+|#\d+|#x[\da-f]+);/i;
-/** A "<" that begins no tag, as in "<p>if a<b, stop</p>". The parser would drop the words after it. */
-const STRAY_BRACKET = /<(?!!|[^<>]*(?:>|="))/g;
+
+/**
+ * Escapes what only looks like an opening tag: "<Enter>", "<ann@example.org>" and "a<b and c>d". The parser would drop
+ * it, and after "<title>" also the rest of the text.
+ */
+function escapeFalseTags(html: string): string {
+  const closedNames = new Set(Array.from(html.matchAll(/<\/([\w:-]+)/g), ([, name]) => name?.toLowerCase()));
+  return html.replace(/<([a-z][\w:-]*)([^<>]*>?)/gi, (tag, spelling: string, rest: string) => {
+    const name = spelling.toLowerCase();
+    const isClosed = closedNames.has(name) || ELEMENT_WITHOUT_END_TAG.test(name);
+    const hasAttributes = /^\s[\w\s:-]*=(?:\s*["']|[^>]*>)/.test(rest);
+    const isBare = /^\s*(?:open|hidden|\/)?>$/.test(rest);
+    const isTag = isClosed ? hasAttributes || isBare : hasAttributes && !INVISIBLE_ELEMENT.test(name);
+    return isTag ? tag : `&lt;${tag.slice(1)}`;
+  });
+}
 
 /** What the enclosing elements say about a piece of text. */
 interface TextStyle {
   readonly isHidden?: boolean;
   readonly isBold?: boolean;
+  readonly isItalic?: boolean;
   readonly isPageLink?: boolean;
+  readonly isListItem?: boolean;
   readonly headingLevel?: number | undefined;
 }
 
@@ -30,6 +48,8 @@ function applyElement(outer: TextStyle, name: string, attributes: Readonly<Recor
   if (/^h[1-6]$/.test(name)) return { ...outer, headingLevel: Number(name[1]) };
   if (name === "summary" || name === "dt") return { ...outer, headingLevel: LOWEST_HEADING_LEVEL };
   if (name === "b" || name === "strong") return { ...outer, isBold: true };
+  if (name === "li") return { ...outer, isListItem: true };
+  if (name === "i" || name === "em") return { ...outer, isItalic: true };
   return attributes.href?.startsWith("#") ? { ...outer, isPageLink: true } : outer;
 }
 
@@ -38,16 +58,22 @@ function joinPieces(pieces: readonly Piece[]): string {
   return text.replace(/\s+/g, " ").trim();
 }
 
+function isLinkOrNumber({ isPageLink = false, text }: Piece): boolean {
+  return isPageLink || !/\p{L}/u.test(text);
+}
+
 function buildLine(pieces: readonly Piece[], startsParagraph: boolean): DocumentLine {
-  const words = pieces.filter(({ text }) => text.trim() !== "");
+  const text = joinPieces(pieces);
+  const words = pieces.filter((piece) => piece.text.trim() !== "");
+  const firstPlainPiece = words.find(({ isBold, isItalic }) => !isBold && !isItalic);
+  // "**I lost my card**" is a heading, but "**Never do this.**" is a warning.
+  const isBoldHeading = startsParagraph && words.every(({ isBold }) => isBold) && !/[.!:。！：]$/.test(text);
   return {
-    text: joinPieces(pieces),
+    text,
     startsParagraph,
-    headingLevel: words[0]?.headingLevel,
-    boldStart: words[0]?.isBold ? words[0].text.trim() : undefined,
-    isPageLink:
-      words.every(({ isPageLink, text }) => isPageLink || !/\p{L}/u.test(text)) &&
-      words.some(({ isPageLink }) => isPageLink),
+    headingLevel: words[0]?.headingLevel ?? (isBoldHeading ? LOWEST_HEADING_LEVEL : undefined),
+    emphasizedStart: firstPlainPiece ? joinPieces(pieces.slice(0, pieces.indexOf(firstPlainPiece))) : text,
+    isPageLink: words.some(({ isPageLink }) => isPageLink) && words.every(isLinkOrNumber),
   };
 }
 
@@ -63,14 +89,18 @@ export function readVisibleLines(html: string): readonly DocumentLine[] {
     startsParagraph = endsParagraph || (startsParagraph && line.text === "");
     pieces = [];
   };
+  // All that a list's item holds is one paragraph, such as a question with its answers below it.
+  const markBoundary = (name: string): void => {
+    if (BLOCK_ELEMENT.test(name)) endLine(name !== "br" && !styles.at(-1)?.isListItem);
+  };
   new Parser({
     onopentag(name, attributes) {
-      if (BLOCK_ELEMENT.test(name)) endLine(name !== "br");
+      markBoundary(name);
       styles.push(applyElement(styles.at(-1) ?? {}, name, attributes));
     },
     onclosetag(name) {
-      if (BLOCK_ELEMENT.test(name)) endLine(name !== "br");
       styles.pop();
+      markBoundary(name);
     },
     ontext(text) {
       const style = styles.at(-1) ?? {};
@@ -80,13 +110,15 @@ export function readVisibleLines(html: string): readonly DocumentLine[] {
         pieces.push({ ...style, text: part });
       }
     },
-  }).end(html.replace(STRAY_BRACKET, "&lt;"));
+  }).end(escapeFalseTags(html));
   endLine(true);
   return lines;
 }
 
 /** Returns a text without markup exactly as it is. */
-export function removeMarkup(text: string): string {
+export function removeMarkup(cell: string): string {
+  // WooCommerce writes a backslash and an "n" after each line break.
+  const text = cell.replace(/\n(?:\\n)+/g, "\n");
   const hasTags = SURE_MARKUP.test(text);
   if (!hasTags && !CHARACTER_REFERENCE.test(text)) return text;
   const lines = readVisibleLines(hasTags ? text : text.replaceAll("<", "&lt;"));

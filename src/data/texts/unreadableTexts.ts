@@ -14,8 +14,10 @@ export function describeUnreadableTexts(texts: readonly string[]): string | unde
   const stride = Math.ceil(texts.length / SAMPLED_TEXTS);
   const letters = texts
     .filter((_, row) => row % stride === 0)
-    .flatMap((text) => text.slice(0, SAMPLED_CHARACTERS).normalize("NFKC").match(/\p{L}/gu) ?? []);
-  const share = letters.filter((letter) => /\P{Script=Latin}/u.test(letter)).length / Math.max(1, letters.length);
+    .flatMap((text) => text.slice(0, SAMPLED_CHARACTERS).match(/\p{L}/gu) ?? []);
+  const share =
+    letters.filter((letter) => /[^\p{Script=Latin}\p{Script=Common}]/u.test(letter)).length /
+    Math.max(1, letters.length);
   if (share <= MAX_UNREADABLE_SHARE) return undefined;
   return `${EMBEDDERS.minilm.label} cannot read this text: it knows only words in the Latin script, and ${Math.round(share * 100)}% of the letters are in another. It would give high scores to unrelated texts.`;
 }

@@ -65,6 +65,12 @@ describe("the search by words", () => {
     expect(findFirst(texts, ["leave", "leaves", "refunds", "water"])).toEqual([0, 1, 2, 3]);
   });
 
+  it("prefers a word in the question to the same word in an answer", () => {
+    expect(findFirst(["Parking\nAsk about refunds", "Refunds\nAsk about parking"], ["parking", "refunds"])).toEqual([
+      0, 1,
+    ]);
+  });
+
   it("gives a unit vector for exactly the texts that have words", async () => {
     const text = fc.oneof(fc.string({ unit: "binary" }), fc.string({ unit: fc.constantFrom(..."a ่ำー・々电가!") }));
     await fc.assert(
@@ -77,8 +83,8 @@ describe("the search by words", () => {
   });
 
   it("never changes, because saved runs depend on its vectors", () => {
-    const { buffer } = vectorOf("How do I return the café's 2 umbrellas? Umbrellas! 借用电脑 ยืมร่ม 우산");
-    expect(digestOfBytes(new Uint8Array(buffer))).toBe("cf72207855fee7e1");
+    const { buffer } = vectorOf("How do I return the café's 2 umbrellas? Umbrellas!\n借用电脑 ยืมร่ม 우산");
+    expect(digestOfBytes(new Uint8Array(buffer))).toBe("2e60696401bb73c2");
   });
 
   it.each([

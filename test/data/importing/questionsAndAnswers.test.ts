@@ -45,6 +45,14 @@ describe("Markdown", () => {
     ["underlined headings", formatPairs((question, answer) => `${question}\n-----\n${answer}\n`)],
     ["emphasis and links", formatPairs((q, a) => `## *${q}*\n> [${a}](https://example.org)\n\n[Top](#top)\n`)],
     ["bold questions", `# Help\n${formatPairs((q, a) => `**${q}**\n\n${a}\n`)}`],
+    ["questions in italics", `## Visits\n${formatPairs((q, a) => `_${q}_\n\n> ${a}\n`)}`],
+    ["code in a bold question", formatPairs((q, a) => `**${q.replace(/^\w+/, "`$&`")}**\n${a}\n`)],
+    ["loosely typed headings", formatPairs((q, a, number) => `##${["", "\u00a0", " "][number - 1]}${q}\n${a}\n`)],
+    ["answers that are links", formatPairs((question, answer) => `## ${question}\n[${answer}](#more)\n`)],
+    [
+      "a table below some text",
+      `# Help\nRead this first.\n## All\n| Question | Answer |\n| - | - |\n${formatPairs((q, a) => `| ${q} | ${a} |`)}`,
+    ],
     ["details", formatPairs((q, a) => `<details>\n<summary><b>${q}</b></summary>\n\n${a}\n</details>\n`)],
     ["a nested list", formatPairs((question, answer) => `- ${question}\n  - ${answer}`)],
     ["a table", `# Help\n\n| Question | Answer |\n| --- | --- |\n${formatPairs((q, a) => `| ${q} | ${a} |`)}`],
@@ -55,7 +63,7 @@ describe("Markdown", () => {
   it("is recognised in a .txt file, and names the titles that it leaves out", async () => {
     expect(await read("faq.txt", FAQ_FILES["faq.md"])).toMatchObject({
       texts: ITEMS,
-      notes: ['Left out: 1 title with no text below, first "Help".'],
+      notes: ['Titles are not embedded: "Help".'],
     });
   });
 
@@ -66,6 +74,35 @@ describe("Markdown", () => {
     expect(await readTexts("a.md", content)).toEqual(texts);
   });
 
+  it.each(["<name>-<title>.pdf", "<style>", "List<String>", '<iframe src="a">'])(
+    "keeps %s and all that follows it",
+    async (word) => {
+      const texts = await readTexts("a.md", `## How?\nWrite ${word} there.\n## Why?\nSo.`);
+      expect(texts).toEqual([`How?\nWrite ${word} there.`, "Why?\nSo."]);
+    },
+  );
+
+  it("takes a bold statement for a heading, but not a bold answer or warning", async () => {
+    const content = "**Is it free?**\n\n**Yes**\n\n**Never pay.**\n\n**I lost my card**\n\nCall us.\n\n**Why?**\n\nSo.";
+    expect(await readTexts("a.md", content)).toEqual([
+      "Is it free?\nYes\nNever pay.",
+      "I lost my card\nCall us.",
+      "Why?\nSo.",
+    ]);
+  });
+
+  it("keeps several nested answers with their question", async () => {
+    const texts = await readTexts("a.md", "- When?\n  - Now.\n  - Later.\n- Where?\n  - Here.\n  - There.");
+    expect(texts).toEqual(["When?\nNow.\nLater.", "Where?\nHere.\nThere."]);
+  });
+
+  it("does not take a first question for front matter", async () => {
+    expect(await readTexts("a.md", "---\nQ: When?\nA: Now.\n---\nQ: Why?\nA: So.\n---")).toEqual([
+      "Q: When?\nA: Now.",
+      "Q: Why?\nA: So.",
+    ]);
+  });
+
   it("keeps headings that are no questions with their texts", async () => {
     const texts = ["Hours\nNine to five.", "Parking\nNone."];
     expect(await readTexts("a.md", "# Need help?\n## Hours\nNine to five.\n## Parking\nNone.")).toEqual(texts);
@@ -74,7 +111,7 @@ describe("Markdown", () => {
   it("is refused past its limit", async () => {
     const section = `## Why?\n${"So. ".repeat(250)}\n`;
     await expect(read("a.md", section.repeat(MAX_DOCUMENT_BYTES / 1_000), { content: "texts" })).rejects.toThrow(
-      "20 MB",
+      "10 MB",
     );
   });
 });
@@ -109,6 +146,33 @@ describe("plain text", () => {
     const introduction = "Please read these answers before you write to us. ".repeat(3).trim();
     const texts = await readTexts("a.txt", `${introduction}\nQ: Where?\nA: Park behind\nthe hall.`);
     expect(texts).toEqual([introduction, "Q: Where?\nA: Park behind the hall."]);
+  });
+
+  it.each(["Money\n-----", "MONEY"])("does not add the title %j to the answer above it", async (title) => {
+    const texts = ["Q: When?\nA: In March.", "Q: How much?\nA: Ten euros."];
+    expect(await readTexts("a.txt", texts.join(`\n\n${title}\n\n`))).toEqual(texts);
+  });
+
+  it("keeps answers of several paragraphs with questions that have no label", async () => {
+    const texts = PAIRS.map(([question]) => `${question}\nThat depends on the day on which you come.\nAsk us.`);
+    expect(await readTexts("a.txt", texts.join("\n").replaceAll("\n", "\n\n"))).toEqual(texts);
+  });
+
+  const products = Array.from({ length: 200 }, (_, row) => `Blue pen ${row}`);
+  const messages = ["Where is my card?", "I lost my card.", "Can I pay?", "Is it free?", "It broke."].join("\n");
+
+  it.each([
+    ["a.txt", ["Q7 Audi floor mats", "A4 paper", "Q - Quebec", "R - Romeo"].join("\n")],
+    ["a.txt", ["Q: When?", "A: Now.", ...products].join("\n")],
+    ["a.txt", [messages, messages, messages].join("\n\n")],
+    ["a.txt", "FRUIT\n\nApples\nPears\n\nVEGETABLES\n\nLeeks\nBeans"],
+    ["a.md", ["# Products", "All that we sell.", "## Pens", ...products].join("\n")],
+  ])("keeps each line of the list in %s, case %#", async (name, content) => {
+    expect(await readTexts(name, content)).toEqual(content.split("\n").filter(Boolean));
+  });
+
+  it("does not let one labelled question swallow the others", async () => {
+    expect(await readTexts("a.txt", `Q: Why?\nA: So.\n${ITEMS.join("\n")}`)).toEqual(["Q: Why?\nA: So.", ...ITEMS]);
   });
 
   it("removes the markup in an answer", async () => {
@@ -160,12 +224,44 @@ describe("JSON", () => {
       "products with reviews",
       articles.map((article) => ({ ...article, reviews: [{ title: "Good", text: description }] })),
     ],
+    ["products with prices and questions", articles.map((article) => ({ ...article, price: 5, faqs: RECORDS }))],
+    ["records with one example each", articles.map((article) => ({ ...article, example: first }))],
+    [
+      "pages with children",
+      { pages: articles.map((article) => ({ ...article, children: [{ title: "A", text: "B c" }] })) },
+    ],
     ["a few products with questions", articles.map((article, at) => ({ ...article, faqs: at ? [] : RECORDS }))],
     ["the result of a query to Chroma", { ids: [["a", "b", "c"]], documents: [ITEMS], distances: [[0.1, 0.25, 0.7]] }],
   ])("with %s", async (_, value) => {
     const { texts, notes } = await read("a.json", JSON.stringify(value));
     expect(texts).toEqual(ITEMS);
     expect(notes.join()).not.toContain("Other tables");
+  });
+
+  it("prefers a large table to a few grouped questions beside it", async () => {
+    const courses = Array.from({ length: 50 }, (_, row) => ({ title: `Course ${row}`, body: `Room ${row} at nine` }));
+    const file = { data: { courses, faq: { visits: { faqs: [first] }, travel: { faqs: [third] } } } };
+    expect(await readTexts("a.json", JSON.stringify(file))).toHaveLength(50);
+  });
+
+  it("keeps the questions that have no answer yet", async () => {
+    const open = [
+      { question: "Why?", answer: "" },
+      { question: "Who?", answer: null },
+    ];
+    const groups = [
+      { description, faqs: [first, ...open] },
+      { description, faqs: [second] },
+    ];
+    expect(await readTexts("a.json", JSON.stringify(groups))).toEqual([ITEMS[0], "Why?", "Who?", ITEMS[1]]);
+  });
+
+  it("keeps the title of an intent as its name", async () => {
+    const intents = [
+      { title: "Hours", examples: ["When?"], answer: "At nine." },
+      { title: "Fees", answer: "None." },
+    ];
+    expect(await readTexts("a.json", JSON.stringify(intents))).toEqual(["Hours\nWhen?\nAt nine.", "Fees\nNone."]);
   });
 
   it("says that the groups are not searched, and embeds them on request", async () => {
@@ -207,6 +303,13 @@ describe.each([
   });
 });
 
+it.each([
+  ["よくある質問,2026年版\n質問,回答\n", "何時に開きますか,九時に開きます\n駐車場はありますか,建物の裏にあります"],
+  ["", "营业时间,九点到五点\n退货政策,收到商品之后七天之内可以退货\n配送范围,全国各个地区都可以送货上门"],
+])("tells the titles %j from the rows", async (titles, rows) => {
+  expect(await readTexts("a.csv", titles + rows)).toEqual(rows.split("\n").map((row) => row.replace(",", "\n")));
+});
+
 it.each([",", ";", "\t"])("reads HTML in a table with %j and title rows, and says so", async (separator) => {
   const table = FAQ_FILES["html.csv"].replace(/(?<=Title|\?),/g, separator);
   for (const title of ["", "Export of our shop\n\n", `Products${separator}\n${separator}\n`]) {
@@ -214,4 +317,10 @@ it.each([",", ";", "\t"])("reads HTML in a table with %j and title rows, and say
     expect(texts).toEqual(ITEMS);
     expect(notes).toContain("HTML markup was removed from 3 rows.");
   }
+});
+
+it("does not take a column of empty lists for an embedding", async () => {
+  const { texts, notes } = await read("a.csv", "Name,old_stock,keywords,new_stock\nBlue mug,3,[],3\nRed cap,17,,17");
+  expect(texts).toEqual(["Blue mug", "Red cap"]);
+  expect(notes.join()).not.toContain("own vectors");
 });

@@ -14,6 +14,11 @@ describe("removing markup", () => {
     ["<p>Write &lt;b&gt; for bold</p>", "Write <b> for bold"],
     ["Tom &amp; Jerry use List<String>", "Tom & Jerry use List<String>"],
     ['First line\nSee <a href="/x">this</a>', "First line\nSee this"],
+    ["<p>If a<b and c>d, <b>stop</b></p>", "If a<b and c>d, stop"],
+    ["Press <Enter><br>or write to <ann@example.org>", "Press <Enter>\nor write to <ann@example.org>"],
+    ['<div class="x"><span style="color: red">Warm hat', "Warm hat"],
+    ["<P ALIGN=center><o:p>Word</o:p><BR/>Excel", "Word\nExcel"],
+    ["<p>Red.</p>\n\\nWool hat.", "Red.\nWool hat."],
     ["<p>Never closed", "Never closed"],
   ])("turns %j into %j", (html, text) => {
     expect(removeMarkup(html)).toBe(text);
@@ -29,6 +34,6 @@ describe("removing markup", () => {
   });
 
   it("survives a hundred thousand open tags", () => {
-    expect(removeMarkup(`${"<div><b>".repeat(50_000)}Deep</b>`)).toBe("Deep");
+    expect(removeMarkup(`${"<div><b>".repeat(50_000)}Deep</b></div>`)).toBe("Deep");
   });
 });

@@ -7,7 +7,7 @@ import type { DataFileOptions, ImportResult } from "../../../../data/importing/f
 import { restoreParseOptions } from "../../../../data/importing/parseOptions.ts";
 import { CHROMA_ADVICE } from "../../../../data/readers/unsupportedFormats.ts";
 import { describeFileMismatch, describeTextMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
-import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
+import type { EmbeddingService, OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
 import type { ColumnSample, Recognition } from "../../../../data/texts/recognition.ts";
 import { type EmbeddedFile, type TextFile, toTextFile } from "../../../../data/texts/textFile.ts";
 import { describeUnreadableTexts } from "../../../../data/texts/unreadableTexts.ts";
@@ -55,6 +55,20 @@ export interface FileImport {
   /** Ends the task, which returns to the phase. */
   readonly cancel: () => void;
   readonly changeFile: () => void;
+}
+
+/** A stalled connection must not hold up the preview of a local file for longer. */
+const MODEL_CHECK_TIMEOUT_MS = 5_000;
+
+/** The preview itself reports why the model is unavailable. */
+function isModelAvailable(service: EmbeddingService): Promise<boolean> {
+  return new Promise((resolve) => {
+    setTimeout(resolve, MODEL_CHECK_TIMEOUT_MS, false);
+    service.findModelProblem().then(
+      (problem) => resolve(problem === undefined),
+      () => resolve(false),
+    );
+  });
 }
 
 /**
@@ -148,7 +162,7 @@ export function useFileImport(
     "textFile" in result &&
     requiredDataset === undefined &&
     describeUnreadableTexts(result.textFile.texts) === undefined &&
-    (await embeddingService.findModelProblem().catch(errorMessage)) === undefined;
+    (await isModelAvailable(embeddingService));
 
   const checkRequiredTable = ({ table }: { readonly table: LoadedTable }): void => {
     const problem = requiredDataset && describeFileMismatch(requiredDataset, table.data);
@@ -227,7 +241,8 @@ export function useFileImport(
   useEffect(() => {
     if (typeof from === "string") openAddress(from);
     else if (from instanceof File) openFile(from);
-    else if (from) setPhase({ kind: "choose", problem: `${from.folder} is a folder, not a file. ${CHROMA_ADVICE}` });
+    else if (from)
+      setPhase({ kind: "choose", problem: `${from.folder} is a folder: choose a file in it. ${CHROMA_ADVICE}` });
     return cancel;
   }, [from]);
 
