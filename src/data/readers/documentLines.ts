@@ -12,8 +12,8 @@ export interface DocumentLine {
   readonly isPageLink?: boolean;
 }
 
-/** The level of a `<summary>`, of a line in bold, and of a question that is not marked as a heading. */
-export const LOWEST_HEADING_LEVEL = 7;
+/** The level of a line in bold, and of a question that is not marked as a heading. A `<summary>` is one above it. */
+export const LOWEST_HEADING_LEVEL = 8;
 
 /** A question or a heading, and the lines below it. */
 export interface Section {
@@ -31,7 +31,7 @@ interface LineContext {
 
 /** One way in which documents mark their questions. */
 interface QuestionRule {
-  readonly marks: (line: DocumentLine) => boolean;
+  readonly marks: (line: DocumentLine, next: DocumentLine | undefined) => boolean;
   /** Tells an answered question from a line of a list that happens to look like one. */
   readonly isAnswered: (context: LineContext) => boolean;
   /** The weaker the evidence of a single question is, the more of them it takes. */
@@ -45,6 +45,7 @@ const MIN_ANSWERED_SHARE = 0.8;
 const MAX_LINES_PER_QUESTION = 15;
 /** In a list, statements are about as long as questions. */
 const LONG_ANSWER_FACTOR = 1.5;
+const MIN_WRAPPED_CHARACTERS = 50;
 
 const LABEL_END = String.raw`[ -]?\d*(?: ?[:：、．]|[.)）](?:\s|$))`;
 /** Matches "Q: ", "Q1. ", "3. Question: " and "问：". */
@@ -67,11 +68,16 @@ function isQuestion({ text }: DocumentLine): boolean {
 }
 
 function hasQuestionLabel({ text }: DocumentLine): boolean {
-  return QUESTION_LABEL.test(text);
+  // "Q1 revenue rose" and "Q - Quebec" are no questions.
+  return QUESTION_LABEL.test(text) || (/^q(?:\d+| [-–]) /i.test(text) && endsInQuestionMark(text));
 }
 
 function hasAnswerLabel(line: DocumentLine | undefined): boolean {
   return ANSWER_LABEL.test(line?.text ?? "");
+}
+
+function isNumbered(line: DocumentLine | undefined): boolean {
+  return LIST_NUMBER.test(line?.text ?? "");
 }
 
 function precedesStatement({ next }: LineContext): boolean {
@@ -110,8 +116,8 @@ const QUESTION_RULES = {
   },
   /** "1. When do you open?" and "2. I lost my card.", each after an empty line and above lines without numbers. */
   numberedParagraphs: {
-    marks: (line) => LIST_NUMBER.test(line.text) && (line.startsParagraph || isQuestion(line)),
-    isAnswered: ({ next }) => next !== undefined && !LIST_NUMBER.test(next.text),
+    marks: (line, next) => isNumbered(line) && (isQuestion(line) || (line.startsParagraph && !isNumbered(next))),
+    isAnswered: ({ next }) => next !== undefined && !isNumbered(next),
     minCount: 3,
     isExplicit: false,
   },
@@ -122,13 +128,14 @@ const QUESTION_RULES = {
     minCount: 2,
     isExplicit: false,
   },
-  /** "When do you open?" above "At nine." and then the next question, or above a much longer line. */
+  /** "When do you open?" above "At nine." and then the next question, or above a much longer line or a paragraph. */
   questionsAndStatements: {
     marks: isQuestion,
     isAnswered: (context) => {
       const { line, next, afterNext } = context;
       const isLong = (next?.text.length ?? 0) > LONG_ANSWER_FACTOR * line.text.length;
-      return precedesStatement(context) && (isLong || afterNext === undefined || isQuestion(afterNext));
+      const isParagraph = next?.startsParagraph === true && afterNext?.startsParagraph === false;
+      return precedesStatement(context) && (isLong || isParagraph || afterNext === undefined || isQuestion(afterNext));
     },
     minCount: 3,
     isExplicit: false,
@@ -140,7 +147,7 @@ function fitsDocument(
   lines: readonly DocumentLine[],
 ): boolean {
   const questions = lines.flatMap((line, index) =>
-    marks(line) ? { line, next: lines[index + 1], afterNext: lines[index + 2] } : [],
+    marks(line, lines[index + 1]) ? { line, next: lines[index + 1], afterNext: lines[index + 2] } : [],
   );
   const count = questions.filter(isAnswered).length;
   if (count < Math.max(minCount, questions.length * MIN_ANSWERED_SHARE)) return false;
@@ -153,18 +160,31 @@ export function findQuestionRule(lines: readonly DocumentLine[]): QuestionRule |
   return Object.values<QuestionRule>(QUESTION_RULES).find((rule) => fitsDocument(rule, lines));
 }
 
-/** "### On Windows" below "## How do I install it?", or the first line of an answer: "## A: At nine." or "**Yes**". */
-function belongsToAnswer(heading: DocumentLine, section: Section): boolean {
+/** True if a heading is a part of the section above it. `isLast` says that it has no text of its own. */
+function continuesSection(heading: DocumentLine, section: Section, isLast: boolean): boolean {
   const level = heading.headingLevel ?? 0;
-  // A title such as "# Need help?" heads the whole document.
-  const isSubheading = section.level > 1 && level > section.level;
-  const opensAnswer = section.lines.length === 1 && (level === LOWEST_HEADING_LEVEL || hasAnswerLabel(heading));
-  return section.isQuestion && (isSubheading || opensAnswer);
+  const isBold = level === LOWEST_HEADING_LEVEL;
+  // "### On Windows" below "## How do I install it?", or "**Room 4**" below "## Algebra", but not below the title.
+  const isSubheading = section.level > 1 && level > section.level && (section.isQuestion || isBold);
+  // "**Yes**", "## A: At nine.", or an answer that a row of dashes below it has made a heading.
+  const opensAnswer = section.isQuestion && section.lines.length === 1 && (isBold || isLast || hasAnswerLabel(heading));
+  return isSubheading || opensAnswer || (isBold && isLast);
 }
 
-/** "the hall." directly below "You can park behind", in a file whose lines are wrapped. */
-function continuesSentence({ text, startsParagraph }: DocumentLine, textAbove = ""): boolean {
-  return !startsParagraph && /^\p{Ll}/u.test(text) && /[\p{L},]$/u.test(textAbove) && countWords(textAbove) > 2;
+/** "the hall." directly below "You can park behind". A question in lower case needs a full line above it. */
+function continuesSentence(line: DocumentLine, textAbove = ""): boolean {
+  const isOpen = /[\p{L},]$/u.test(textAbove) && countWords(textAbove) > 2;
+  const mayBeNewQuestion = isQuestion(line) && textAbove.length < MIN_WRAPPED_CHARACTERS;
+  return isOpen && !line.startsParagraph && /^\p{Ll}(?![:.)])/u.test(line.text) && !mayBeNewQuestion;
+}
+
+export function joinWrappedLines(lines: readonly DocumentLine[]): readonly DocumentLine[] {
+  const joinedLines: DocumentLine[] = [];
+  for (const [index, line] of lines.entries()) {
+    const above = continuesSentence(line, lines[index - 1]?.text) ? joinedLines.pop() : undefined;
+    joinedLines.push(above ? { ...above, text: `${above.text} ${line.text}` } : line);
+  }
+  return joinedLines;
 }
 
 /** Each question and each heading begins a section, except for the subheadings of an answer. */
@@ -173,10 +193,16 @@ export function splitSections(lines: readonly DocumentLine[], rule: QuestionRule
   for (const [index, line] of lines.entries()) {
     const current = sections.at(-1);
     const { text, headingLevel: level = LOWEST_HEADING_LEVEL } = line;
-    const isMarked = rule?.marks(line) ?? false;
-    if (current === undefined || isMarked || (line.headingLevel !== undefined && !belongsToAnswer(line, current)))
+    const next = lines[index + 1];
+    const isMarked = rule?.marks(line, next) ?? false;
+    const isLast = next === undefined || next.headingLevel !== undefined || !!rule?.marks(next, lines[index + 2]);
+    if (
+      current === undefined ||
+      isMarked ||
+      (line.headingLevel !== undefined && !continuesSection(line, current, isLast))
+    )
       sections.push({ lines: [text], level, isQuestion: isMarked });
-    else current.lines.push(continuesSentence(line, lines[index - 1]?.text) ? `${current.lines.pop()} ${text}` : text);
+    else current.lines.push(text);
   }
   return sections;
 }

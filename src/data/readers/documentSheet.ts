@@ -1,7 +1,7 @@
 /** Turns a FAQ in Markdown or plain text into a sheet in which each question stays with its answer. */
 import { textStart, tryDecodeUtf8 } from "./bytes.ts";
 import { formatColumnNames, quoteCell } from "./cellParsing.ts";
-import { type DocumentLine, findQuestionRule, type Section, splitSections } from "./documentLines.ts";
+import { type DocumentLine, findQuestionRule, joinWrappedLines, type Section, splitSections } from "./documentLines.ts";
 import { MARKDOWN_EXTENSION } from "./fileExtension.ts";
 import { SAMPLE_ROWS, type Sheet } from "./sheet.ts";
 import { rejectFile } from "./vectorTable.ts";
@@ -50,7 +50,7 @@ export async function readDocumentSheet(bytes: Uint8Array, extension: string): P
   // Markdown that was saved as ".txt" shows itself by headings such as "## Delivery".
   const isMarkdown = MARKDOWN_EXTENSION.test(extension) || (beginning.match(/^#{2,6} \S/gm)?.length ?? 0) > 1;
   const readLines = isMarkdown ? (await import("./markdownLines.ts")).readMarkdownLines : readPlainLines;
-  const firstLines = readLines(beginning);
+  const firstLines = joinWrappedLines(readLines(beginning));
   const rule = findQuestionRule(firstLines);
   const sample = toRows(splitSections(firstLines, rule));
   const hasHeadings = isMarkdown && sample.length > 1 && firstLines.length <= sample.length * MAX_LINES_PER_HEADING;
@@ -63,7 +63,7 @@ export async function readDocumentSheet(bytes: Uint8Array, extension: string): P
     feed({ addRow }) {
       if (isTooLarge)
         rejectFile(`A document may have at most ${MAX_DOCUMENT_BYTES / 1e6} MB: split the file, or export it as CSV.`);
-      const sections = splitSections(readLines(text), rule);
+      const sections = splitSections(joinWrappedLines(readLines(text)), rule);
       const rows = toRows(sections);
       for (const [index, row] of rows.entries()) addRow(row, index / rows.length);
       const titles = sections.flatMap((section) => (isItem(section) ? [] : section.lines.map(quoteCell)));

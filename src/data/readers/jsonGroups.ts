@@ -32,20 +32,21 @@ function haveFields(parts: readonly unknown[], ...nameLists: readonly (readonly 
 function collectLists(value: unknown, maxParts: number, path: string, isInList: boolean): readonly ItemList[] {
   const isList = Array.isArray(value);
   const entries = [...childEntries(value, maxParts)];
-  if (/products\.$/i.test(path) || entries.some(([key]) => PRODUCT_KEY.test(key))) return [];
+  if (entries.some(([key, part]) => PRODUCT_KEY.test(key) && !isNested(part))) return [];
   const records = entries.map(([, part]) => part);
   // A dictionary of records, such as intents by their tags, is a list too.
-  const mayHoldItems = isList || (records.length > 1 && records.every(isRecord));
+  const mayHoldItems = isList || records.every(isRecord);
   if (mayHoldItems && haveFields(records, [...QUESTION_NAMES, "q"], [...ANSWER_NAMES, "a"])) {
     const hasString = [...childEntries(records[0])].some(([, part]) => typeof part === "string");
     return [{ records, path, hasQuestions: true, isTable: !isInList && (isList || hasString) }];
   }
-  const groups = entries
+  const holdsProducts = isList && /products\.$/i.test(path);
+  const groups = (holdsProducts ? [] : entries)
     .filter(([, part]) => isNested(part))
     .map(([key, part]) => collectLists(part, maxParts, isList ? path : `${path}${key}.`, isInList || isList))
     .filter((lists) => lists.length > 0);
   // If only a few courses have questions, the courses are no groups.
-  if (!isList || groups.length * 2 >= records.length) return groups.flat();
+  if (!isList || groups.length >= (isInList ? 1 : records.length / 2)) return groups.flat();
   const holdsItems = GROUPED_PATH.test(path) && haveFields(records, HEADING_NAMES, BODY_NAMES);
   return holdsItems ? [{ records, path, hasQuestions: false, isTable: !isInList }] : [];
 }

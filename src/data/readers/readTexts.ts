@@ -39,7 +39,7 @@ const SURELY_JSON = /^[[\s]*\{\s*(["'])[^\n]*?\1\s*:|^\[[[\s]*"(?:[^"\\\n]|\\.)*
 const SURELY_SQL = /(?:[=)*`].*|\bstdin);\s*$|\bVALUES\s*\(/im;
 
 /** With a header and this share of rows that have several cells, a file is a table even if it has headings. */
-const MIN_TABLE_ROW_SHARE = 0.8;
+const MIN_TABLE_ROW_SHARE = 0.5;
 
 function rejectVectorFormat(): never {
   rejectFile("No texts can be read from this file: it holds only vectors, or it is damaged.");

@@ -6,7 +6,7 @@ const INVISIBLE_ELEMENT = /^(?:head|title|script|style|template|noscript|iframe|
 const BLOCK_ELEMENT =
   /^(?:p|div|br|hr|h[1-6]|[uod]l|li|d[td]|table|t[rdh]|caption|blockquote|pre|details|summary|section|article|aside|header|footer|main|nav|address|center|figure|figcaption|option)$/;
 
-const ELEMENT_WITHOUT_END_TAG = /^(?:br|hr|wbr|p|li|d[td]|t[rdh]|option)$/;
+const OFTEN_UNCLOSED_ELEMENT = /^(?:br|hr|wbr|col|p|li|d[td]|t[rdh]|thead|tbody|option|html|body|span|strong|font)$/;
 
 /** A closing tag, a comment, an attribute or a line break. "a < b" and "List<String>" have none of these. */
 const SURE_MARKUP = /<\/[a-z][\w:-]*\s*>|<!--[^<>]*-->|<[a-z]+\s+[\w-]+=["']|<(?:br|hr)\s*\/?>|<img\s|^<(?:p|li)>/i;
@@ -20,9 +20,10 @@ function escapeFalseTags(html: string): string {
   const closedNames = new Set(Array.from(html.matchAll(/<\/([\w:-]+)/g), ([, name]) => name?.toLowerCase()));
   return html.replace(/<([a-z][\w:-]*)([^<>]*>?)/gi, (tag, spelling: string, rest: string) => {
     const name = spelling.toLowerCase();
-    const isClosed = closedNames.has(name) || ELEMENT_WITHOUT_END_TAG.test(name);
+    const isClosed = closedNames.has(name) || OFTEN_UNCLOSED_ELEMENT.test(name);
     const hasAttributes = /^\s[\w\s:-]*=(?:\s*["']|[^>]*>)/.test(rest);
-    const isBare = /^\s*(?:open|hidden|\/)?>$/.test(rest);
+    // "<td nowrap>" is a tag, but words after a single letter are more likely a formula.
+    const isBare = (name.length > 1 ? /^(?:\s[\w\s-]*)?\/?>$/ : /^\s*(?:hidden|\/)?>$/).test(rest);
     const isTag = isClosed ? hasAttributes || isBare : hasAttributes && !INVISIBLE_ELEMENT.test(name);
     return isTag ? tag : `&lt;${tag.slice(1)}`;
   });
@@ -46,7 +47,7 @@ function applyElement(outer: TextStyle, name: string, attributes: Readonly<Recor
   const isStyledAway = /display\s*:\s*none|visibility\s*:\s*hidden/i.test(attributes.style ?? "");
   if (INVISIBLE_ELEMENT.test(name) || "hidden" in attributes || isStyledAway) return { ...outer, isHidden: true };
   if (/^h[1-6]$/.test(name)) return { ...outer, headingLevel: Number(name[1]) };
-  if (name === "summary" || name === "dt") return { ...outer, headingLevel: LOWEST_HEADING_LEVEL };
+  if (name === "summary" || name === "dt") return { ...outer, headingLevel: LOWEST_HEADING_LEVEL - 1 };
   if (name === "b" || name === "strong") return { ...outer, isBold: true };
   if (name === "li") return { ...outer, isListItem: true };
   if (name === "i" || name === "em") return { ...outer, isItalic: true };

@@ -53,6 +53,7 @@ describe("Markdown", () => {
       "a table below some text",
       `# Help\nRead this first.\n## All\n| Question | Answer |\n| - | - |\n${formatPairs((q, a) => `| ${q} | ${a} |`)}`,
     ],
+    ["dashes directly below the answers", formatPairs((question, answer) => `## ${question}\n\n${answer}\n---`)],
     ["details", formatPairs((q, a) => `<details>\n<summary><b>${q}</b></summary>\n\n${a}\n</details>\n`)],
     ["a nested list", formatPairs((question, answer) => `- ${question}\n  - ${answer}`)],
     ["a table", `# Help\n\n| Question | Answer |\n| --- | --- |\n${formatPairs((q, a) => `| ${q} | ${a} |`)}`],
@@ -89,6 +90,17 @@ describe("Markdown", () => {
       "I lost my card\nCall us.",
       "Why?\nSo.",
     ]);
+  });
+
+  it("keeps a line in bold with the heading above it", async () => {
+    const texts = await readTexts("a.md", "## Algebra\n**Room 4**\n\nRings.\n## Biology\nCells.\n\n**Call 555**");
+    expect(texts).toEqual(["Algebra\nRoom 4\nRings.", "Biology\nCells.\nCall 555"]);
+  });
+
+  it("keeps the rows of a table between headings apart", async () => {
+    const table = `| Question | Answer |\n| - | - |\n${formatPairs((q, a) => `| ${q} | ${a} |`)}`;
+    const texts = await readTexts("a.md", `# FAQ\nRead this.\n## All\n${table}\n\n## Contact\nMail us.`);
+    expect(texts.slice(0, 3)).toEqual(ITEMS);
   });
 
   it("keeps several nested answers with their question", async () => {
@@ -137,6 +149,7 @@ describe("plain text", () => {
   it.each([
     [["Q: I lost my card\nA: Call us.\nWhat next?\nWait.", "Q: Why\nA: So."]],
     [["1. I lost my card.\nI cannot pay.\nCall us.", "2. Why?\nSo.", "3. Fees\nNone."]],
+    [["Q1 When?\nNow.\nOr later.", "Q2 Why?\nSo.\nThat is all.", "Q - Who?\nYou.\nOr I."]],
     [["When?\nAt nine.\nOr later?\nAt ten.", "Where?\nHere."]],
   ])("keeps the long answers in %j whole", async (texts) => {
     expect(await readTexts("a.txt", texts.join("\n\n"))).toEqual(texts);
@@ -169,6 +182,21 @@ describe("plain text", () => {
     ["a.md", ["# Products", "All that we sell.", "## Pens", ...products].join("\n")],
   ])("keeps each line of the list in %s, case %#", async (name, content) => {
     expect(await readTexts(name, content)).toEqual(content.split("\n").filter(Boolean));
+  });
+
+  it.each([
+    ["short paragraphs", formatPairs((question) => `${question}\n\nAsk.\nOr call.\n`)],
+    ["numbered steps", formatPairs((question, _, number) => `${number}. ${question}\nDo this:\n\n1. Ask.\n2. Wait.\n`)],
+    ["capitals", formatPairs((question) => `${question}\n\nNONE\n`)],
+  ])("keeps answers in %s with their questions", async (_, content) => {
+    const texts = await readTexts("a.txt", content);
+    expect([texts.length, texts.join("\n")]).toEqual([3, content.trim().replaceAll("\n\n", "\n")]);
+  });
+
+  it("keeps a wrapped question whole, but does not join questions in lower case to the answer above", async () => {
+    const start = "Is it true that the library stays open all night during";
+    const texts = await readTexts("a.txt", `${start}\nthe exams?\nyes it is true\nwhy?\nfor you\nwhere?\nhere`);
+    expect(texts).toEqual([`${start} the exams?\nyes it is true`, "why?\nfor you", "where?\nhere"]);
   });
 
   it("does not let one labelled question swallow the others", async () => {
@@ -210,6 +238,13 @@ describe("JSON", () => {
       { visits: { description, faqs: [first, second] }, travel: { description, faqs: [third] } },
     ],
     ["groups of any depth", [{ description, faqs: [first], parts: [{ description, faqs: [second, third] }] }]],
+    ["empty groups", [{ faqs: [first], parts: [{ faqs: [second] }, { faqs: [] }, { faqs: [] }] }, { faqs: [third] }]],
+    ["dictionaries of questions", { visits: { q1: first, q2: second }, travel: { q3: third } }],
+    ["groups about products", { visits: [first], "our products": [second], price: { faqs: [third] } }],
+    [
+      "categories of products",
+      { categories: articles.map((row) => ({ description, products: [{ ...row, price: 5 }] })) },
+    ],
     ["a single group", [{ title: "Visits", description, faqs: RECORDS }]],
     [
       "groups of articles",

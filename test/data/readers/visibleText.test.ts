@@ -19,6 +19,7 @@ describe("removing markup", () => {
     ['<div class="x"><span style="color: red">Warm hat', "Warm hat"],
     ["<P ALIGN=center><o:p>Word</o:p><BR/>Excel", "Word\nExcel"],
     ["<p>Red.</p>\n\\nWool hat.", "Red.\nWool hat."],
+    ["<table><col><tbody><tr><td nowrap>A</td><td><span data-x>B</td></table>", "A\nB"],
     ["<p>Never closed", "Never closed"],
   ])("turns %j into %j", (html, text) => {
     expect(removeMarkup(html)).toBe(text);
