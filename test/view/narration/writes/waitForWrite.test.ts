@@ -16,7 +16,7 @@ import { captureRunFrame } from "../../../support/narrationChecker.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 
-const WAITING = /^Wait until (r\d|the other side) (?:acknowledges the next|adds or updates a) (write|product)\.$/;
+const WAITING = /^Wait until (r\d|the other side) (?:acknowledges the next|adds or updates an) (write|item)\.$/;
 
 /**
  * Isolates the leader with its client at a latency of `oneWay`. Returns the notes shown, and the times when one
