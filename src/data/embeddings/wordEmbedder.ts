@@ -13,7 +13,7 @@ export const WORD_DIMENSION = 1_024;
 
 /** A whole term is hashed to several positions, so that a collision imitates only a small part of it. */
 const TERM_SALTS = [16, 17, 18, 19, 20, 21, 22, 23];
-/** This many of them take the term as it is spelled, and the others its singular: "leaves" prefers "leaves" to "leave". */
+/** This many of the positions take the term as it is spelled, and the others its singular: "leaves" prefers "leaves" to "leave". */
 const SPELLING_POSITIONS = 2;
 /** The whole word's share of its squared weight. Its fragments have the rest. */
 const WHOLE_WORD_SHARE = 0.5;
@@ -32,11 +32,11 @@ const MORE_FUNCTION_WORDS = new Set(
 
 const SPACELESS_RUN = new RegExp(`[${SPACELESS_RANGES}]+`, "gu");
 const CHARACTER_WITH_MARKS = /\P{M}\p{M}*/gu;
-/** Thai, Lao, Tibetan, Burmese and Khmer have letters, so their words are longer than those of Chinese or Korean. */
+/** The scripts before this character, such as Thai, spell with letters, so their words have more characters than Chinese words. */
 const FIRST_SYLLABIC_CHARACTER = "\u3000";
 /** The squared weights of sequences of one, two and three characters. A word's squared weight is its length. */
-const ENERGIES_OF_LETTERS = [0.5, 2, 4];
-const ENERGIES_OF_SYLLABLES = [2, 3];
+const SQUARED_WEIGHTS_OF_LETTERS = [0.5, 2, 4];
+const SQUARED_WEIGHTS_OF_SYLLABLES = [2, 3];
 /** A sequence that stands by itself, as a short query does, is surely a word. */
 const WHOLE_RUN_FACTOR = 4;
 
@@ -52,12 +52,12 @@ function splitTerms(text: string): Terms {
   const sequences = new Map<string, number>();
   for (const [run] of spacedText.matchAll(SPACELESS_RUN)) {
     const characters = run.match(CHARACTER_WITH_MARKS) ?? [];
-    const energies = run < FIRST_SYLLABIC_CHARACTER ? ENERGIES_OF_LETTERS : ENERGIES_OF_SYLLABLES;
-    for (const [extra, energy] of energies.entries())
+    const squaredWeights = run < FIRST_SYLLABIC_CHARACTER ? SQUARED_WEIGHTS_OF_LETTERS : SQUARED_WEIGHTS_OF_SYLLABLES;
+    for (const [extra, squaredWeight] of squaredWeights.entries())
       for (let start = 0; start + extra < characters.length; start += 1) {
         const sequence = characters.slice(start, start + extra + 1).join("");
         const factor = sequence === run ? WHOLE_RUN_FACTOR : 1;
-        sequences.set(sequence, Math.max(sequences.get(sequence) ?? 0, energy * factor));
+        sequences.set(sequence, Math.max(sequences.get(sequence) ?? 0, squaredWeight * factor));
       }
   }
   return { words: spacedText.replace(SPACELESS_RUN, " ").match(/\S+/g) ?? [], sequences };
@@ -78,9 +78,9 @@ export function shareKeywords(query: string, texts: readonly string[]): boolean 
   );
 }
 
-/** Adds a vector of squared length `energy`. A hash's remainder gives the position, and its highest bit the sign. */
-function addHashes(sums: Float64Array, hashes: readonly number[], energy: number): void {
-  const value = Math.sqrt(energy / hashes.length);
+/** Adds a vector of squared length `squaredWeight`. A hash's remainder gives the position, and its highest bit the sign. */
+function addHashes(sums: Float64Array, hashes: readonly number[], squaredWeight: number): void {
+  const value = Math.sqrt(squaredWeight / hashes.length);
   for (const hash of hashes) {
     const position = hash % WORD_DIMENSION;
     sums[position] = (sums[position] ?? 0) + (hash >= 0x8000_0000 ? -value : value);
@@ -103,11 +103,12 @@ export function embedWords(text: string): EmbeddingResult {
   for (const [word, count] of counts) {
     const stem = singular(word);
     const weight = (1 + ln(count)) * (isFunctionWord(word) ? FUNCTION_WORD_WEIGHT : 1);
-    const energy = titleFactor(word) * weight * weight * Math.min(stem.length, MAX_WEIGHTED_LENGTH);
-    addHashes(sums, hashTerm(word, stem), energy * WHOLE_WORD_SHARE);
-    addHashes(sums, hashFragments(stem), energy * (1 - WHOLE_WORD_SHARE));
+    const squaredWeight = titleFactor(word) * weight * weight * Math.min(stem.length, MAX_WEIGHTED_LENGTH);
+    addHashes(sums, hashTerm(word, stem), squaredWeight * WHOLE_WORD_SHARE);
+    addHashes(sums, hashFragments(stem), squaredWeight * (1 - WHOLE_WORD_SHARE));
   }
-  for (const [sequence, energy] of sequences) addHashes(sums, hashTerm(sequence), titleFactor(sequence) * energy);
+  for (const [sequence, squaredWeight] of sequences)
+    addHashes(sums, hashTerm(sequence), titleFactor(sequence) * squaredWeight);
   const vector = tryNormalize(sums);
   return vector === undefined ? EMPTY_TEXT_ERROR : { ok: true, vector };
 }

@@ -19,13 +19,13 @@ function readSampleVector(cells: readonly unknown[], columns: readonly SheetColu
   return typeof values === "string" ? undefined : tryNormalize(values);
 }
 
-/** Tries the columns with the most text first, and then a heading with its body. Empty if the user chose the texts. */
+/** Tries the columns with the most text first, and then a heading with its body. Empty if no check will need them. */
 export function sampleOtherColumns(
   survey: SheetSurvey,
   { texts, id, vector: vectorColumns }: ColumnDecision,
   choices: VectorReadOptions,
 ): readonly ColumnSample[] {
-  if (choices.textColumn !== undefined) return [];
+  if (choices.textColumn !== undefined || choices.queries) return [];
   const rows = survey.sheet.sample.flatMap((cells) => {
     const vector = readSampleVector(cells, vectorColumns);
     return vector === undefined ? [] : { cells, vector };

@@ -160,15 +160,18 @@ function chooseIds(survey: SheetSurvey, choices: VectorReadOptions): SheetColumn
   return findRequestedIdColumn(survey, idColumn, choices) ?? rejectUnknownColumn("id-column", idColumn, [survey]);
 }
 
+function describePlainRows({ documentFormat, fields }: Sheet): string {
+  if (documentFormat !== undefined) return "each question or heading with the text below it";
+  return fields ? "each string" : "each line";
+}
+
 /** For example: `Ids: "id". Embedded texts: "question" and "answer".` */
 function describeChoice({ survey, columns, otherTables }: TextChoice, id: SheetColumn | undefined): string {
   const describe = ({ index, name }: SheetColumn): string => {
     const label = name || formatTableName(survey);
     return label ? quoteCell(label) : `column ${index + 1}`;
   };
-  const texts = isPlainList(survey)
-    ? `each ${survey.sheet.documentFormat ? "question or heading with the text below it" : survey.sheet.fields ? "string" : "line"}`
-    : columns.map(describe).join(" and ");
+  const texts = isPlainList(survey) ? describePlainRows(survey.sheet) : columns.map(describe).join(" and ");
   const table = otherTables.length > 0 && formatTableName(survey);
   return `Ids: ${id ? describe(id) : "row numbers"}. Embedded texts: ${texts}${table ? ` of ${quoteCell(table)}` : ""}.`;
 }

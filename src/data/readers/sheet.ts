@@ -56,7 +56,7 @@ export interface Sheet {
   readonly form?: "typed" | "matrix" | "record" | "columns" | undefined;
   /** Set if the rows were collected from the groups of a JSON file: the paths of their lists, such as "topics.faqs.". */
   readonly groupPaths?: readonly string[] | undefined;
-  /** Set if the rows are the sections of a document. Those of Markdown have only their visible text. */
+  /** Set if the rows are the sections of a document. Markdown's rows have only their visible text. */
   readonly documentFormat?: "markdown" | "plain";
   /** The estimated number of rows, for which memory is reserved. */
   readonly rowCount?: number;

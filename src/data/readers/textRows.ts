@@ -62,7 +62,7 @@ export async function readTextRows(
   readOptions: VectorReadOptions,
 ): Promise<TextRows> {
   const { sample, idColumn, onProgress, queries, textVersion } = readOptions;
-  // Markdown's markup is gone already, and what looks like markup there is an example of code, as in a query.
+  // A tag in a query, or in Markdown that has already been rendered, is an example of code.
   const keepsMarkup = textVersion === 1 || queries || sheet.documentFormat === "markdown";
   const removeMarkup = keepsMarkup ? undefined : (await import("./visibleText.ts")).removeMarkup;
   let markupCount = 0;
@@ -99,7 +99,7 @@ export async function readTextRows(
       if (table.skipsNextRow()) return;
       if (table.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(progress);
       const [location, text] = [formatRowLocation(table.rows + 1, line), joinTextCells(cells, columns, removeMarkup)];
-      if (text !== joinTextCells(cells, columns)) markupCount += 1;
+      if (removeMarkup && text !== joinTextCells(cells, columns)) markupCount += 1;
       for (const { index } of columns)
         if (readCellText(cells[index]) === undefined) unreadable.push(location.toLowerCase());
       if (!hasWords(text)) return table.leaveOut(queries && line ? `Line ${line}` : location);

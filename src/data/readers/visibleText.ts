@@ -90,7 +90,7 @@ export function readVisibleLines(html: string): readonly DocumentLine[] {
     startsParagraph = endsParagraph || (startsParagraph && line.text === "");
     pieces = [];
   };
-  // All that a list's item holds is one paragraph, such as a question with its answers below it.
+  // An item of a list counts as one paragraph, so that a question keeps the answers that are nested below it.
   const markBoundary = (name: string): void => {
     if (BLOCK_ELEMENT.test(name)) endLine(name !== "br" && !styles.at(-1)?.isListItem);
   };
@@ -116,7 +116,7 @@ export function readVisibleLines(html: string): readonly DocumentLine[] {
   return lines;
 }
 
-/** Returns a text without markup exactly as it is. */
+/** A text that is not HTML keeps its spaces and empty lines. */
 export function removeMarkup(cell: string): string {
   // WooCommerce writes a backslash and an "n" after each line break.
   const text = cell.replace(/\n(?:\\n)+/g, "\n");

@@ -10,7 +10,7 @@ export type RowSample = { readonly first: number } | { readonly every: number };
 /** Embeds users' texts: the model all-MiniLM-L6-v2, or a hash of words and their parts. */
 export type EmbedderName = "minilm" | "lexical";
 
-/** The rules by which a file becomes texts, and the lexical embedder for them. Version 1 is that of release 0.8.0. */
+/** Selects the rules that read a file's texts, and their lexical embedder. Release 0.8.0 used version 1. */
 export type TextVersion = 1 | 2;
 
 /** Import options that cannot be inferred from the file. */

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
 import { type ColumnSample, listColumnSamples, type Recognition } from "../../../../data/texts/recognition.ts";
-import { EMBEDDERS, MODEL_DIMENSION } from "../../../../data/texts/textEmbedder.ts";
+import { EMBEDDERS, hasWords, MODEL_DIMENSION } from "../../../../data/texts/textEmbedder.ts";
 import type { TextFile } from "../../../../data/texts/textFile.ts";
 import { describeUnreadableTexts } from "../../../../data/texts/unreadableTexts.ts";
 import { formatCount } from "../../../store/format.ts";
@@ -117,13 +117,12 @@ interface QueryEmbedderProps extends FieldsProps {
 
 export function QueryEmbedderFields({
   table,
-  otherColumns,
+  otherColumns = [],
   recognition,
   fileImport,
   failure,
 }: QueryEmbedderProps): ReactNode {
   const { dimension, queryEmbedder } = table.data;
-  const columns = useMemo(() => listColumnSamples(table, otherColumns), [table, otherColumns]);
   if (queryEmbedder !== undefined)
     return (
       <p className="note">
@@ -137,7 +136,8 @@ export function QueryEmbedderFields({
         You can search by item but not by text, because the model that made these vectors is not available.
       </p>
     );
-  const canCheck = recognition === undefined && columns.length > 0;
+  const hasTexts = table.texts.some(hasWords) || otherColumns.some(({ rows }) => rows.length > 0);
+  const canCheck = recognition === undefined && hasTexts;
   return (
     <div className="stack">
       <p id="recognition">
@@ -146,7 +146,7 @@ export function QueryEmbedderFields({
           : describeRecognition(recognition)}
       </p>
       {canCheck ? (
-        <Button className="self-start" onClick={() => fileImport.recognize(columns)}>
+        <Button className="self-start" onClick={() => fileImport.recognize(listColumnSamples(table, otherColumns))}>
           Check with the model
         </Button>
       ) : (

@@ -157,7 +157,7 @@ export function useFileImport(
       },
     );
 
-  /** Decided before the preview appears, so that its choice never changes under the user's hand. */
+  /** Decided before the preview appears, so that the selected embedder does not change while the user looks at it. */
   const canUseModel = async (result: ImportResult): Promise<boolean> =>
     "textFile" in result &&
     requiredDataset === undefined &&
