@@ -222,7 +222,7 @@ test("at real speed, a link's next message can be delayed from its menu", { tag:
   await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Next message r1 → r2" }).click();
   await page.getByRole("menuitem", { name: "Delay by 1 s" }).click();
-  await expect((await events(page)).filter({ hasText: "You delayed a message by 1 s" })).toHaveCount(1);
+  await expect((await events(page)).filter({ hasText: "You delayed a message from r1 to r2 by 1 s" })).toHaveCount(1);
 });
 
 test("one direction of a link gets its own latency distribution and is shown as slow", { tag: "@long" }, async ({

@@ -6,6 +6,7 @@ import type { Micros } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Command, TimedCommand } from "../protocol/commands.ts";
 import { linkQualityOverride, type RunConfig } from "../protocol/config/config.ts";
+import type { CommandDetails } from "../protocol/events/events.ts";
 import { FAULTS, hasEffect, isControllerCommand } from "../protocol/faults/faultTable.ts";
 import { longestLatency } from "../protocol/network/latency.ts";
 import type { RunInputs } from "../protocol/session.ts";
@@ -15,6 +16,7 @@ export interface ExecutedCommand {
   readonly command: Command;
   /** The leader just before the command. */
   readonly leader?: ReplicaId | undefined;
+  readonly link?: CommandDetails["link"] | undefined;
 }
 
 /** A fault or another action with its repetitions. The inherited fields, `index` and `at` describe the first time. */

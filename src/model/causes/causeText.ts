@@ -61,7 +61,7 @@ const CLAUSES: Partial<Record<Command["kind"], string>> = {
   setSearchIndex: "the search index was changed",
 };
 
-function describeAction({ command, leader, indexes }: ActionCandidate): string {
+function describeAction({ command, leader, link, indexes }: ActionCandidate): string {
   const nameMember = (member: Address): string => `${member === leader ? "the leader " : ""}${nameOf(member)}`;
   const name = "replicaId" in command ? nameMember(command.replicaId) : "";
   switch (command.kind) {
@@ -81,8 +81,10 @@ function describeAction({ command, leader, indexes }: ActionCandidate): string {
       return `the clock of ${name} was ${formatDuration(Math.abs(command.offset))} ${command.offset > 0 ? "ahead" : "behind"}`;
     case "disk":
       return `the disk of ${name} ${command.lies ? "lied about syncing" : "was slow"}`;
-    case "message":
-      return `a message was ${{ drop: "dropped", duplicate: "duplicated", delay: "delayed" }[command.action.kind]}`;
+    case "message": {
+      const message = link ? `a message from ${nameOf(link.from)} to ${nameOf(link.to)}` : "a message";
+      return `${message} was ${{ drop: "dropped", duplicate: "duplicated", delay: "delayed" }[command.action.kind]}`;
+    }
     default:
       return CLAUSES[command.kind]?.replace("#", name) ?? "a setting was changed";
   }

@@ -84,7 +84,7 @@ function recordCommands(state: ClusterState): Episode["executed"] {
       // The run also issues commands of its own, such as random faults.
       const isGiven = fact.kind === "commandIgnored" || (fact.by ?? "script") === "script";
       if (isResolved && isGiven && state.commands[index]?.at === state.now)
-        executed.set(index, { command, leader: liveLeader(state)?.id });
+        executed.set(index, { command, leader: liveLeader(state)?.id, link: "link" in fact ? fact.link : undefined });
     },
   });
   return executed;

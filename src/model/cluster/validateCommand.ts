@@ -17,11 +17,10 @@ import { currentClusterConfig } from "./membership.ts";
 import { validateOperatorCommand } from "./operatorRequests.ts";
 import { explainUnsupportedCommand } from "./unsupportedCommands.ts";
 import { checkAddress, type Problem, problem } from "./valueChecks.ts";
-import { findRetryableWrite, predatesRestore, type World } from "./world.ts";
+import { findMessageInFlight, findRetryableWrite, predatesRestore, type World } from "./world.ts";
 
 function validateMessageInFlight(state: World, { flight }: Extract<Command, { kind: "message" }>): Problem {
-  const isUnderWay = state.queue.unordered().some((queued) => queued.kind === "message" && queued.id === flight);
-  return isUnderWay ? undefined : problem("flight", "That message is no longer in flight.");
+  return findMessageInFlight(state, flight) ? undefined : problem("flight", "That message is no longer in flight.");
 }
 
 function validateLink(state: World, from: Address, to: Address): Problem {

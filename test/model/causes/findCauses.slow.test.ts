@@ -49,7 +49,9 @@ describe("the causes that an expert would name", () => {
   it("a quorum read that is not linearizable, without blaming a setting under which the delays miss", () => {
     const { causes, paragraphs } = explainRun(compileTestScenario(builtInScenario("figure-linearizability")));
     expect(causes).toEqual({ actions: [1, 2], settings: ["cluster.leaderless.readRepair"] });
-    expect(paragraphs.join("\n")).toContain("a message was delayed, and another message was delayed.");
+    expect(paragraphs.join("\n")).toContain(
+      "a message from r1 to r2 was delayed, and a message from r1 to r3 was delayed.",
+    );
     expect(paragraphs.join("\n")).toContain("A replay with siblings proves nothing");
   });
 

@@ -3,12 +3,13 @@
  * are not reported.
  */
 
-import type { ClientId, LogIndex, ReplicaId, Term } from "../../../base/ids.ts";
+import type { Address, ClientId, LogIndex, ReplicaId, Term } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Command, CommandProblem, SelectorCommand, Setting, SkippedScriptStep } from "../commands.ts";
 import type { ControllerEvent } from "../controller/controller.ts";
 import type { VerdictName } from "../guarantees/verdict.ts";
 import type { Version, WriteOperation } from "../item.ts";
+import type { LeaderlessConfig } from "../leaderless/leaderless.ts";
 import type { MetadataEvent } from "../leaderless/metadata.ts";
 import type { Configuration, OperatorRequest } from "../membership/membership.ts";
 import type { VoteRefusal } from "../network/messages.ts";
@@ -176,14 +177,22 @@ export type ClientEvent =
  */
 export type CommandSource = "script" | "gameDay" | "time" | "move" | "order";
 
+/** What a command's description needs, and the command itself does not say. */
+export interface CommandDetails {
+  /** For a message fault: the sender and the receiver of the message. */
+  readonly link?: { readonly from: Address; readonly to: Address };
+  /** For a change of the leaderless settings: the settings that it replaces. */
+  readonly previousSettings?: LeaderlessConfig;
+}
+
 /** A fact that the cluster itself reports. */
 export type WorldEvent =
-  | {
+  | (CommandDetails & {
       readonly kind: "commandDone";
       readonly command: Command;
       /** The command's source; undefined if the user issued it. */
       readonly by?: CommandSource;
-    }
+    })
   /** A new replica has started with an empty disk. It is not a member yet. */
   | { readonly kind: "replicaAdded"; readonly replicaId: ReplicaId }
   /** A replica that is not a member has shut down permanently. */

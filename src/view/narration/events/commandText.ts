@@ -12,7 +12,7 @@ import type {
   SearchIndexConfig,
 } from "../../../model/protocol/config/config.ts";
 import { labelRule } from "../../../model/protocol/config/ruleLabels.ts";
-import type { WorldEvent } from "../../../model/protocol/events/events.ts";
+import type { CommandDetails, WorldEvent } from "../../../model/protocol/events/events.ts";
 import { isFaultCommand } from "../../../model/protocol/faults/faultTable.ts";
 import { longestLatency, shortestLatency } from "../../../model/protocol/network/latency.ts";
 import type { Routing } from "../../../model/protocol/shards/shards.ts";
@@ -171,11 +171,11 @@ function describeRandomFaultCommand(command: Command): string | undefined {
  * operator.
  */
 export function describeExecutedCommand(
-  { command, by }: Extract<WorldEvent, { kind: "commandDone" }>,
+  { command, by, ...details }: Extract<WorldEvent, { kind: "commandDone" }>,
   at: Micros,
   context: NarrationContext,
 ): string {
-  const defaultText = describeCommand(command, at, context);
+  const defaultText = describeCommand(command, at, context, details);
   switch (by) {
     case "gameDay":
       return `Random fault: ${describeRandomFaultCommand(command) ?? defaultText}`;
@@ -199,14 +199,15 @@ function describeLink(from: Address, to: Address, quality: LinkQuality | undefin
     : `${link}: ${describeLinkQuality(quality)}`;
 }
 
-function describeMessage({ action }: Extract<Command, { kind: "message" }>): string {
+function describeMessage({ action }: Extract<Command, { kind: "message" }>, { link }: CommandDetails): string {
+  const message = link ? `a message from ${formatAddress(link.from)} to ${formatAddress(link.to)}` : "a message";
   switch (action.kind) {
     case "drop":
-      return "You dropped a message";
+      return `You dropped ${message}`;
     case "duplicate":
-      return "You duplicated a message";
+      return `You duplicated ${message}`;
     case "delay":
-      return `You delayed a message by ${formatDuration(action.by)}`;
+      return `You delayed ${message} by ${formatDuration(action.by)}`;
   }
 }
 
@@ -216,11 +217,16 @@ function describeWrite({ client, draft }: Extract<Command, { kind: "write" }>, c
 }
 
 /** A command that was executed, as one sentence without a full stop. */
-function describeCommand(command: Command, at: Micros, context: NarrationContext): string {
+function describeCommand(
+  command: Command,
+  at: Micros,
+  context: NarrationContext,
+  details: CommandDetails = {},
+): string {
   if (isFaultCommand(command)) return describeFault(command, at, context);
   switch (command.kind) {
     case "message":
-      return describeMessage(command);
+      return describeMessage(command, details);
     case "deleteCategory":
     case "backup":
     case "restoreBackup":
@@ -288,7 +294,7 @@ function describeCommand(command: Command, at: Micros, context: NarrationContext
         ? "Clients no longer send backup requests"
         : `Clients now send a backup request after ${formatDuration(command.askAgainAfter)}`;
     case "setLeaderless":
-      return `From now on, ${describeLeaderlessSettings(command.settings)}`;
+      return `From now on, ${describeLeaderlessSettings(command.settings, details.previousSettings)}`;
     case "setController":
       return `Changed the controller’s options: ${describeControllerOptions(command)}`;
     case "setGameDay":

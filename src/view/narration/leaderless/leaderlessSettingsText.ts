@@ -28,9 +28,9 @@ const READ_REPAIR_TEXT: Readonly<Record<ReadRepair, string>> = {
   blocking: "reads wait for read repair",
 };
 
-export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
+function listSettingClauses(settings: LeaderlessConfig): readonly string[] {
   const { conflictRule, readRepair, hintedHandoff, antiEntropy, antiEntropyInterval, declareDownAfter } = settings;
-  return formatList([
+  return [
     CONFLICT_RULE_TEXT[conflictRule],
     READ_REPAIR_TEXT[readRepair],
     settings.askBeforeWriting ? "coordinators read before writing" : "timestamps come from the coordinator’s clock",
@@ -47,7 +47,16 @@ export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
     settings.confirmNeighbours ? "search results are confirmed" : "search results are not confirmed",
     `tombstones are kept for ${formatDuration(settings.tombstoneGrace)}`,
     settings.quorumOf === "all" ? "quorums count all regions" : "quorums count only the local region",
-  ]);
+  ];
+}
+
+/** With `previous`, names only the settings that have changed, unless the change has no clause of its own. */
+export function describeLeaderlessSettings(settings: LeaderlessConfig, previous?: LeaderlessConfig): string {
+  const clauses = listSettingClauses(settings);
+  const previousClauses = previous === undefined ? [] : listSettingClauses(previous);
+  const changes = clauses.filter((clause) => !previousClauses.includes(clause));
+  if (previous?.sloppyQuorum && !settings.sloppyQuorum) changes.push("stand-ins no longer count towards W and R");
+  return formatList(changes.length > 0 ? changes : clauses);
 }
 
 /** Undefined if hints leave as soon as their replica is heard from. */
