@@ -111,6 +111,11 @@ function describeWritesAfterRepair(context: StoryContext, command: Command, stor
     : `After the repair, a write was acknowledged in ${formatLatency(now)}.`;
 }
 
+/** A rolling restart or a move stops its replicas with the same command as a crash. */
+function isPlanned({ fact }: ClusterEvent): boolean {
+  return fact.kind === "commandDone" && (fact.by === "order" || fact.by === "move");
+}
+
 /** What a crash has cost is known only once writes are possible again. */
 function describeCrash({ state, losses }: StoryContext, events: readonly ClusterEvent[], story: Story) {
   const isOpen = story.explainedFailures === "writeOutage" || losses.doomed > 0 || Boolean(state.stranded?.count);
@@ -130,7 +135,7 @@ export function withOutcome(story: Story, context: StoryContext): Story {
     describeMissedWrites(context, last),
     describeNewMembers(context, events),
     ...(isRepair(last.command) ? [stepDown, newLeader] : [newLeader, stepDown]),
-    last.command.kind === "crash" ? describeCrash(context, events, story) : undefined,
+    last.command.kind === "crash" && !isPlanned(last.event) ? describeCrash(context, events, story) : undefined,
     last.command.kind === "setPolicy" && last.command.readPolicy === "session"
       ? "A replica now answers a client only once it has that client's writes."
       : undefined,
