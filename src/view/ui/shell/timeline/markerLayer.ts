@@ -3,6 +3,7 @@
 import { type Selection as D3Selection, select } from "d3";
 import { formatList, plural } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
+import { ZERO } from "../../../../base/units.ts";
 import type { WriteLoss } from "../../../../model/protocol/requests/outcomes.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
 import { clusterMarks, type MarkCluster } from "../../../layout/timeline/markerClusters.ts";
@@ -132,7 +133,9 @@ export class MarkerLayer {
         at - mainMark.at < window.span / 2 &&
         at - (marks.at(-1) ?? mainMark).at < (MAX_SERIES_GAP_PX / width) * window.span,
     );
-    const xs = this.#clusters.map((cluster) => timeToX(window, width, cluster.mainMark.at));
+    // The axis never shows a time before zero, so it would always clip a mark of the first moments.
+    const firstX = timeToX(window, width, ZERO) + MIN_SPACING_PX / 2;
+    const xs = this.#clusters.map((cluster) => Math.max(firstX, timeToX(window, width, cluster.mainMark.at)));
     this.#labels = [];
     const focusedCluster = this.#svg.selectAll<SVGGElement, Cluster>("g").filter(isFocused).data()[0];
     this.#svg

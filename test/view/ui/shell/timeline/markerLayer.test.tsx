@@ -49,6 +49,20 @@ it("names both sides of a conflict whose marks coincide", () => {
   expect(svg.textContent).toBe("€10, €99");
 });
 
+it("keeps a mark of the first moment clear of the axis's start", () => {
+  const { svg, layer } = createLayer();
+  layer.draw({
+    marks: marks.map((mark) => ({ ...mark, at: millis(0) })),
+    window: { start: millis(0), span: millis(500) },
+    width: 500,
+    row: { top: 0, height: 16 },
+    target: 16,
+    lastEventSequence: 1,
+    losses: { lost: 0, atRisk: 0 },
+  });
+  expect(svg.querySelector("g")?.getAttribute("transform")).toMatch(/^translate\(7\.5/);
+});
+
 it("hides a marker's label if an end of the axis would clip it", () => {
   const { svg, layer } = createLayer();
   // One millisecond is one pixel.
