@@ -24,7 +24,7 @@ test("a figure's address opens it at its first step, where the user can change t
   await expect(headline(page)).toHaveText(FIRST_STEP);
   await expect(diagram(page)).toBeVisible();
   await button(page, "Synchronous and asynchronous followers").click();
-  await expect(page.getByRole("complementary", { name: "Lesson" })).toContainText("Compare with DDIA, chapter 5");
+  await expect(page.getByRole("complementary", { name: "Scenario" })).toContainText("Compare with DDIA, chapter 5");
   await expectAccessible(page, "a figure with its description");
   await button(page, "Asynchronous").click();
   await button(page, "Next step").click();
@@ -94,6 +94,23 @@ test("Escape closes an answer to Why? before the diagram that it was asked in", 
   await page.keyboard.press("Escape");
   await expect(answer).toHaveCount(0);
   await expect(diagram(page)).toBeVisible();
+});
+
+test("the answer to Why? about a read shows that read, although the diagram is wider than its frame", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto("./?scenario=figure-linearizability&present=1");
+  await expect(headline(page)).toHaveText(FIRST_STEP);
+  await seekAndWait(page, 2);
+  await page.getByRole("button", { name: /1 anomaly/ }).click();
+  await page.getByRole("button", { name: /^Why\?/ }).click();
+  await expect(page.getByText(/^c3's read violated/)).toBeVisible();
+  await expect(
+    diagram(page)
+      .locator(".spacetime-body > svg")
+      .getByText(/linearizable/),
+  ).toBeInViewport({ ratio: 0.99 });
 });
 
 test("a sharded scenario opens the shard of the item that it follows, also on a phone", async ({ page }) => {

@@ -100,7 +100,7 @@ async function seekByKeyboard(page: Page, instant: string): Promise<void> {
 /** Opens a scenario, and pauses it. */
 async function openScenario(page: Page, query: string): Promise<void> {
   await page.goto(`./?scenario=${query}`);
-  const card = page.getByRole("complementary", { name: "Lesson" });
+  const card = page.getByRole("complementary", { name: "Scenario" });
   const dismiss = page.getByRole("button", { name: "Dismiss this message" });
   // A notification may be shown in place of the scenario's card.
   await expect(card.or(dismiss)).toBeVisible();

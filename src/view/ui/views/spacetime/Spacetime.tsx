@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from "re
 import { deepEqual } from "../../../../base/equality.ts";
 import { addTime, micros, millis } from "../../../../base/units.ts";
 import type { Explanation, Reason, WhyQuestion } from "../../../../model/protocol/events/chronicle.ts";
+import type { OutcomeCauses } from "../../../../model/protocol/events/outcomeCauses.ts";
 import type { EventsAndMessages } from "../../../narration/messageDiagram/routineFolding.ts";
 import { selectFollowedId } from "../../../store/following/followedItem.ts";
 import type { DiagramSelection } from "../../../store/openViews.ts";
@@ -48,6 +49,18 @@ function findSubject(question: WhyQuestion, explanation: Explanation | undefined
   return event && { kind: "event", at: event.at, event: event.id };
 }
 
+/** A read is explained by its answer, whereas a lost write is best read from its beginning. */
+function findOpeningStep({
+  steps: { steps },
+  request,
+}: NonNullable<OutcomeCauses["victim"]>): DiagramSelection | undefined {
+  const answer = steps.findLast(
+    ({ step }) => step.kind === "client" && step.operation.kind === "read" && step.operation.requestId === request,
+  );
+  const step = answer ?? steps[0];
+  return step && { kind: "event", at: step.at, event: step.id };
+}
+
 export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
   const services = useServices();
   const { store } = services;
@@ -78,9 +91,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }):
   const showsVictim = victim !== undefined && itemId !== undefined;
 
   useEffect(() => {
-    const [first] = victim?.steps.steps ?? [];
-    const target = first && ({ kind: "event", at: first.at, event: first.id } as const);
-    if (victim !== undefined) move({ pageEnds: [], target, scope: "item", isWidened: false });
+    if (victim !== undefined) move({ pageEnds: [], target: findOpeningStep(victim), scope: "item", isWidened: false });
   }, [victim, move]);
 
   const hasOwnSubject = isSearching || victim !== undefined;

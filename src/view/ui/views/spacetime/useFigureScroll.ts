@@ -74,7 +74,8 @@ export function useFigureScroll(options: ScrollOptions): FigureScroll {
     if (isTurningPage) return;
     // A paused figure goes to each new step. During playback, it does so only while its end is visible.
     const end = store.getState().isPlaying ? undefined : [layout.rows.at(-1)?.step.id, now];
-    const subject = JSON.stringify([focus.y, pixelsPerMs, end]);
+    // A new figure is measured only after its first layout, which would otherwise push the target out of view.
+    const subject = JSON.stringify([focus.y, pixelsPerMs, end, target && [scale, size.width]]);
     const { id, offset } = anchor.current ?? {};
     const row = layout.rows.find(({ step }) => step.id === id);
     if (subject !== lastSubject.current || offset === undefined || row === undefined) showFocus();
