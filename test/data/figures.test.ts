@@ -7,6 +7,7 @@ import { findLessonFile } from "../../src/data/lessons/lessonIndex.ts";
 import { getPrice } from "../../src/model/observers/following/versionRecords.ts";
 import type { ItemVersion } from "../../src/model/protocol/following/followedItem.ts";
 import { selectVerdict } from "../../src/view/narration/guarantees/verdictText.ts";
+import { selectStory } from "../../src/view/narration/selectStory.ts";
 import { listTerms } from "../../src/view/ui/views/logs/logTerms.ts";
 import { compileTestScenario, runBuiltIn } from "../cli/scenarioHelpers.ts";
 import { readBuiltInFile } from "../support/builtInScenarios.ts";
@@ -33,6 +34,7 @@ async function play(name: string, ...change: object[]) {
   return {
     verdict: selectVerdict(walk.store.getState()).label,
     story: captions.join("\n"),
+    ending: walk.caption,
     reads: operations.filter((read) => read.kind === "read").map(({ versions }) => toPrices(versions)),
     writes: operations.filter((write) => write.kind === "write").map(({ outcome, fate }) => [outcome, fate]),
     holders: copiesWhenAcknowledged?.map((prices) => prices.includes(NEW)),
@@ -136,19 +138,33 @@ describe("the leaderless figures", () => {
     expect(copies).toEqual([[OTHER], [OTHER], [OTHER]]);
     expect(story).toContain("r3 keeps €208.90 instead of €158.90.");
     expect(verdict).toBe("concurrent write discarded");
-    const later = await play(
+  });
+
+  it.each([
+    ["r2", "2 writes, nothing lost", false],
+    ["r3", "concurrent write discarded", true],
+  ])("calls a later write through %s concurrent only if that replica missed the first", async (to, label, isWarned) => {
+    const { verdict, ending } = await play(
       "figure-quorums",
       { at: "1250ms", do: "restart", replica: "r1" },
-      {
-        at: "1300ms",
-        do: "write",
-        client: "c2",
-        id: "p-043",
-        draft: 2,
-        to: "r3",
-      },
+      { at: "1300ms", do: "write", client: "c2", id: "p-043", draft: 2, to },
     );
-    expect(later.verdict).toBe("2 writes, nothing lost");
+    expect([verdict, ending.includes("c1 is never told.")]).toEqual([label, isWarned]);
+  });
+
+  it("says so if no client can reach a replica", async () => {
+    const actions = [
+      {
+        at: "1s",
+        do: "partition",
+        groups: [
+          ["c1", "c2"],
+          ["r1", "r2", "r3"],
+        ],
+      },
+    ];
+    const { store } = await startWalk({ ...readBuiltInFile("figure-quorums"), actions });
+    expect(selectStory(store.getState()).reason).toBe("No client can reach any replica.");
   });
 
   it("names the newest earlier write as the winner against a write with a slow clock", async () => {

@@ -71,6 +71,10 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
   ],
   [/^Some clients cannot write$/, (t) => !allSave(t)],
   [
+    /^No client can reach any replica$/,
+    (t) => t.clients.every((client) => t.members.every(({ id }) => !t.isAwake(id) || !t.linked(client, id))),
+  ],
+  [
     /^c(\d+) cannot reach any replica$/,
     (t, [, number]) => {
       const client = t.clients[Number(number) - 1];

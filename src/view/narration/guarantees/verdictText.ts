@@ -1,7 +1,7 @@
 /** Sums up a run in the few words of the toolbar's verdict. */
 
 import { plural } from "../../../base/formatText.ts";
-import type { FollowedItem } from "../../../model/protocol/following/followedItem.ts";
+import type { FollowedOperation } from "../../../model/protocol/following/followedItem.ts";
 import { selectShownWrongAnswer } from "../../store/drillResult.ts";
 import { formatCount, formatList } from "../../store/format.ts";
 import { selectFailures } from "../../store/requests/failedRequests.ts";
@@ -58,13 +58,9 @@ function judgePreview(view: ViewState): RunVerdict | undefined {
   return createVerdict("failed", `stale data on ${replicasText}`, "stale data");
 }
 
-/** True if an acknowledged write gave way to a write that had begun before that acknowledgement, and had not seen it. */
-function hasDiscardedWrite({ operations, stamps = [] }: FollowedItem): boolean {
-  return operations.some((write) => {
-    if (write.kind !== "write" || !write.wasConcurrent || write.isBackground) return false;
-    const winner = stamps.findLast(({ version }) => version.number === write.replacedBy?.number);
-    return winner?.origin !== undefined && write.success !== undefined && winner.origin.at < write.success.at;
-  });
+function isDiscardedWrite(operation: FollowedOperation): boolean {
+  const isAcknowledged = operation.success !== undefined;
+  return operation.kind === "write" && operation.wasConcurrent && !operation.isBackground && isAcknowledged;
 }
 
 /** Violations come first, then writes that are lost or at risk, a conflict, restores, unsuccessful requests and anomalies. */
@@ -98,7 +94,7 @@ function judgeRun(view: ViewState): RunVerdict {
   const warning = judgeRequests(view, results) ?? judgePreview(view);
   if (warning !== undefined || state !== "intact") return warning ?? verdict;
   // Such a write does not count as lost, and frames report it only for the followed item.
-  if (view.followedItem !== undefined && hasDiscardedWrite(view.followedItem))
+  if (view.followedItem?.operations.some(isDiscardedWrite))
     return createVerdict("conflict", "concurrent write discarded", "discarded");
   const { inexact } = results;
   if (inexact > 0)

@@ -77,7 +77,9 @@ export function narrateWriteOutage(
   return {
     explainedFailures: "writeOutage",
     headline: isRefused ? "No client can write." : "Writes have stopped: too few replicas respond.",
-    reason: explainWriteFailure(context, first),
+    reason: availabilities.some(({ bestCoordinator }) => bestCoordinator)
+      ? explainWriteFailure(context, first)
+      : "No client can reach any replica.",
     ...(suggestSloppyQuorum(context, availabilities) ?? suggestFix(health, willResume)),
   };
 }
