@@ -4,9 +4,11 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { loadBuiltInScenario } from "../../../src/data/scenarios/loadBuiltIn.ts";
 import { builtInToLoadedScenario } from "../../../src/view/controllers/lessons/builtInScenario.ts";
+import { endScriptedElections } from "../../../src/view/controllers/replication/undoTimeouts.ts";
 import { endScript, restartRun, startLesson, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { tryCommand } from "../../../src/view/controllers/tryCommand.ts";
 import { actionById } from "../../../src/view/ui/shared/actions/actions.ts";
+import { compileInputs } from "../../support/compileInputs.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 const quorum = { kind: "setMode", mode: "quorum" } as const;
@@ -43,6 +45,24 @@ describe("a scenario's script", () => {
     await vi.waitFor(() => expect(actionById("endScript").isAllowed(page.store.getState())).toBe(false));
     await undoRun(page);
     expect((await page.session.inputs()).inputs.commands).toEqual(page.script);
+  });
+
+  it.each([
+    ["off", "manual", 0],
+    ["on", undefined, 1],
+  ])("gives way to the user's candidate only if the election timers are off: %s", async (_, electionTimers, count) => {
+    const page = await createHeadlessPage();
+    const inputs = compileInputs({
+      cluster: { electionTimers },
+      actions: [{ at: "5s", do: "timeOut", replica: "r2" }],
+    });
+    await page.session.open(
+      { ...inputs, commands: inputs.commands.map((timed) => ({ ...timed, script: true })) },
+      seconds(1),
+    );
+    await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(1)));
+    await endScriptedElections(page);
+    expect((await page.session.inputs()).inputs.commands).toHaveLength(count);
   });
 
   it("is restored in full on restart, even for a run opened from a link", async () => {

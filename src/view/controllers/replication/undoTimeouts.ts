@@ -1,16 +1,19 @@
 /** Lets the user choose the candidates of a run, in place of earlier choices or of its script. */
 
+import { isPuzzleOpen } from "../../store/lessons/puzzle.ts";
 import { endScript, restartRun, rewriteRun } from "../runLifecycle.ts";
 import type { AppServices } from "../services.ts";
 
-/** A script's later elections would disturb the one that the user starts. */
+/** With the election timers off, a script's later elections would disturb the one that the user starts. */
 export async function endScriptedElections(services: AppServices): Promise<void> {
+  const state = services.store.getState();
+  if (state.config?.cluster.electionTimers !== "manual" || isPuzzleOpen(state)) return;
   const { inputs, at } = await services.session.inputs();
   if (inputs.commands.some((timed) => timed.script && timed.at > at && timed.command.kind === "timeOut"))
     await endScript(services);
 }
 
-/** Returns to the moment before the first timeout, or to the start of a figure whose script chose that candidate. */
+/** Returns to the moment before the first timeout, or to the start of a scenario that opens paused, if its script chose that candidate. */
 export async function undoTimeouts(services: AppServices): Promise<void> {
   const { commands: allCommands } = (await services.session.inputs()).inputs;
   const isScripted = allCommands.find(({ command }) => command.kind === "timeOut")?.script;
