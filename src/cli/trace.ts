@@ -83,8 +83,13 @@ function createClusterTracer(line: (at: Micros, kind: string, fields: object) =>
     controllerReceived: (flight) => write(flight.deliverAt, "deliver", flight.to, flightFields(flight)),
     onSend: (flight) => write(flight.sentAt, "send", flight.from, flightFields(flight)),
     onMessageLost: (flight) => write(flight.lostAt, "drop", undefined, flightFields(flight)),
-    fact: (event) => write(event.at, "fact", subject(event), { fact: event.fact }),
+    fact: (event) => write(event.at, "fact", subject(event), { fact: withoutDetails(event.fact) }),
   };
+}
+
+/** A command's details serve only its description, and are no part of the trace's format. */
+function withoutDetails(fact: ClusterEvent["fact"]): object {
+  return fact.kind === "commandDone" ? { kind: fact.kind, command: fact.command, by: fact.by } : fact;
 }
 
 function subject(event: ClusterEvent): Address | undefined {

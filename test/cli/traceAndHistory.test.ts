@@ -11,6 +11,7 @@ import { replay } from "../../src/model/history/replay.ts";
 import type { Observer } from "../../src/model/observers/combineObservers.ts";
 import { summarizeLatencies } from "../../src/model/observers/quantiles.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import { readBuiltInFile } from "../support/builtInScenarios.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
 const file = {
@@ -68,6 +69,15 @@ describe("observing a run", () => {
     expect(times).toEqual([...times].sort((a, b) => a - b));
     const processed = lines.filter(({ kind }) => !["send", "drop", "fact"].includes(kind));
     expect(processed).toHaveLength(watched.report.events);
+  });
+
+  it("traces a command without the details for its description", () => {
+    const lines: string[] = [];
+    runScenario(compileTestScenario(readBuiltInFile("figure-linearizability")), [
+      createTraceObserver((line) => lines.push(line)),
+    ]);
+    const { fact } = lines.map((line) => JSON.parse(line)).find((line) => line.fact?.command?.kind === "message");
+    expect(Object.keys(fact).filter((key) => key !== "by")).toEqual(["kind", "command"]);
   });
 
   it("gives each process one operation at a time, and retires it after an unknown outcome", () => {

@@ -1,7 +1,7 @@
 /** Puts the result of a search into words, for the page and the terminal alike. */
 import { capitalize, formatList, plural } from "../../base/formatText.ts";
 import { formatClock, formatDuration } from "../../base/formatTime.ts";
-import { type Address, isReplica, nameOf } from "../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica, nameOf } from "../../base/ids.ts";
 import type { Command } from "../protocol/commands.ts";
 import type { OutcomeCauses } from "../protocol/events/outcomeCauses.ts";
 import { GUARANTEE_TITLES } from "../protocol/guarantees/verdict.ts";
@@ -61,6 +61,11 @@ const CLAUSES: Partial<Record<Command["kind"], string>> = {
   setSearchIndex: "the search index was changed",
 };
 
+function describeDirection({ from, to }: { readonly from: Address; readonly to: Address }): string {
+  const name = (address: Address): string => `${address === CONTROLLER ? "the " : ""}${nameOf(address)}`;
+  return `from ${name(from)} to ${name(to)}`;
+}
+
 function describeAction({ command, leader, link, indexes }: ActionCandidate): string {
   const nameMember = (member: Address): string => `${member === leader ? "the leader " : ""}${nameOf(member)}`;
   const name = "replicaId" in command ? nameMember(command.replicaId) : "";
@@ -71,9 +76,9 @@ function describeAction({ command, leader, link, indexes }: ActionCandidate): st
       return `a partition separated ${formatList((smallest ?? command.groups.flat()).map(nameMember))} from the rest`;
     }
     case "cut":
-      return `the link from ${nameOf(command.from)} to ${nameOf(command.to)} was disconnected`;
+      return `the link ${describeDirection(command)} was disconnected`;
     case "setLink":
-      return `the link from ${nameOf(command.from)} to ${nameOf(command.to)}${indexes.length > 1 ? " and back" : ""} was changed`;
+      return `the link ${describeDirection(command)}${indexes.length > 1 ? " and back" : ""} was changed`;
     case "restoreBackup":
       return `${command.only === undefined ? "the cluster" : nameOf(command.only)} was restored from a backup`;
     case "clock":
@@ -82,7 +87,7 @@ function describeAction({ command, leader, link, indexes }: ActionCandidate): st
     case "disk":
       return `the disk of ${name} ${command.lies ? "lied about syncing" : "was slow"}`;
     case "message": {
-      const message = link ? `a message from ${nameOf(link.from)} to ${nameOf(link.to)}` : "a message";
+      const message = link ? `a message ${describeDirection(link)}` : "a message";
       return `${message} was ${{ drop: "dropped", duplicate: "duplicated", delay: "delayed" }[command.action.kind]}`;
     }
     default:

@@ -42,7 +42,7 @@ function listSettingClauses(settings: LeaderlessConfig): readonly string[] {
     ...(settings.rotatingClients ? ["clients rotate over the replicas"] : []),
     antiEntropy ? `anti-entropy runs every ${formatDuration(antiEntropyInterval)}` : "anti-entropy is off",
     ...(antiEntropy && settings.repairDelay
-      ? [`it skips writes from the last ${formatDuration(settings.repairDelay)}`]
+      ? [`anti-entropy skips writes from the last ${formatDuration(settings.repairDelay)}`]
       : []),
     settings.confirmNeighbours ? "search results are confirmed" : "search results are not confirmed",
     `tombstones are kept for ${formatDuration(settings.tombstoneGrace)}`,
@@ -50,13 +50,19 @@ function listSettingClauses(settings: LeaderlessConfig): readonly string[] {
   ];
 }
 
-/** With `previous`, names only the settings that have changed, unless the change has no clause of its own. */
+function countChanges(previous: LeaderlessConfig, settings: LeaderlessConfig): number {
+  const [before, after] = [new Map(Object.entries(previous)), new Map(Object.entries(settings))];
+  return Object.keys({ ...previous, ...settings }).filter((key) => before.get(key) !== after.get(key)).length;
+}
+
+/** With `previous`, names only what has changed, unless a change has no clause of its own. */
 export function describeLeaderlessSettings(settings: LeaderlessConfig, previous?: LeaderlessConfig): string {
   const clauses = listSettingClauses(settings);
   const previousClauses = previous === undefined ? [] : listSettingClauses(previous);
   const changes = clauses.filter((clause) => !previousClauses.includes(clause));
   if (previous?.sloppyQuorum && !settings.sloppyQuorum) changes.push("stand-ins no longer count towards W and R");
-  return formatList(changes.length > 0 ? changes : clauses);
+  const isComplete = previous !== undefined && changes.length >= Math.max(1, countChanges(previous, settings));
+  return formatList(isComplete ? changes : clauses);
 }
 
 /** Undefined if hints leave as soon as their replica is heard from. */

@@ -27,6 +27,10 @@ it.each([
     "From now on, both versions are kept and reads wait for read repair",
   ],
   // This setting has no clause, so the sentence describes them all.
+  [
+    { maxHints: 5, readRepair: "blocking" },
+    expect.stringMatching(/^From now on, the later timestamp wins, reads wait/),
+  ],
   [{ maxHints: 5 }, expect.stringMatching(/^From now on, the later timestamp wins, .* quorums count all regions$/)],
 ])("names only the leaderless settings that change: %j", async (change, sentence) => {
   const actions = [{ at: "1s", do: "setLeaderless", ...change }];

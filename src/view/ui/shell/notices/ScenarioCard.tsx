@@ -1,7 +1,7 @@
 /** A card with the loaded scenario's title, which expands to show its description. */
 import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { useState } from "react";
-import { findFigure, listSourceNotes } from "../../../../data/figures/figures.ts";
+import { listSourceNotes } from "../../../../data/figures/figures.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
@@ -28,9 +28,7 @@ export function ScenarioCard() {
           {isOpen ? <ChevronDown size={16} aria-hidden="true" /> : <ChevronUp size={16} aria-hidden="true" />}
         </button>
         <div className="scenario-card-buttons row">
-          <Button onClick={() => void leaveLessons(services)}>
-            Leave {findFigure(scenario.name) ? "figure" : "scenario"}
-          </Button>
+          <Button onClick={() => void leaveLessons(services)}>Leave</Button>
           <IconButton className="flex-none" name="Dismiss this note" Icon={X} size={16} onClick={hide} />
         </div>
       </div>

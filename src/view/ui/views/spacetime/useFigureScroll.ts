@@ -83,7 +83,7 @@ export function useFigureScroll(options: ScrollOptions): FigureScroll {
     lastSubject.current = subject;
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: these move the rows within the viewport.
-  useLayoutEffect(() => updateScroll(), [layout, focus.y, size.height, scale, isTurningPage]);
+  useLayoutEffect(() => updateScroll(), [layout, focus.y, size.width, size.height, scale, isTurningPage]);
   const onScroll = (): void => {
     // The browser also scrolls when the rows take less room, which must not replace the user's place.
     const isAnchorMissing = !layout.rows.some(({ step }) => step.id === anchor.current?.id);
