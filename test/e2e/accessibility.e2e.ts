@@ -91,9 +91,9 @@ test.describe("on a phone", () => {
     await dismiss(page, "Opened a shared run");
     const link = page.url();
     await replica(page, "r2").tap();
-    await expect(page.getByRole("menuitem")).toHaveCount(7);
+    await expect(page.getByRole("menuitem")).toHaveCount(8);
     await page.getByRole("menuitem", { name: "More" }).tap();
-    await expect(page.getByRole("menuitem")).toHaveCount(15);
+    await expect(page.getByRole("menuitem")).toHaveCount(16);
     const network = page.getByRole("menuitem", { name: "Network" });
     await network.tap();
     await expect(network).toHaveAttribute("aria-expanded", "true");
