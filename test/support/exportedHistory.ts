@@ -1,5 +1,6 @@
 // Judges a run's requests from its exported history alone, as a reference for what the screen says about them.
 import { assertDefined } from "../../src/base/assert.ts";
+import type { Micros } from "../../src/base/units.ts";
 import { HistoryRecorder } from "../../src/cli/historyRecorder.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { createRun, replay } from "../../src/model/history/replay.ts";
@@ -29,7 +30,7 @@ interface Operation {
   end?: Line;
 }
 
-async function exportLines({ session, store, item }: ItemWalk): Promise<readonly Line[]> {
+async function exportLines({ session, store, item }: ItemWalk, until: Micros | undefined): Promise<readonly Line[]> {
   const { inputs } = await session.inputs();
   const event = assertDefined(store.getState().counters, "the counters").eventsProcessed;
   const dataset = datasetByName("products");
@@ -37,7 +38,7 @@ async function exportLines({ session, store, item }: ItemWalk): Promise<readonly
   const run = createRun(inputs, dataset, MINIMAL_MONITORING);
   const { observer } = new HistoryRecorder((line) => lines.push(JSON.parse(line)));
   addObserver(assertDefined(run.clusters[item.shard], `shard ${shardName(item.shard)}`).state, observer);
-  replay(inputs, dataset, { shard: item.shard, event }, run);
+  replay(inputs, dataset, until ?? { shard: item.shard, event }, run);
   observer.onFinish?.();
   return lines;
 }
@@ -50,10 +51,10 @@ function isStale({ start, end }: Operation, writes: readonly Operation[]): boole
   return itemWrites.some((write) => write.start.time > returnedAt && (write.end?.time ?? Infinity) < start.time);
 }
 
-/** The requests of the followed product's cluster or shard, in the order in which they were sent. */
-export async function listExportedRequests(walk: ItemWalk): Promise<readonly ExportedRequest[]> {
+/** The requests of the followed product's cluster or shard, in the order in which they were sent, by default up to the playhead. */
+export async function listExportedRequests(walk: ItemWalk, until?: Micros): Promise<readonly ExportedRequest[]> {
   const operations: Operation[] = [];
-  for (const line of await exportLines(walk)) {
+  for (const line of await exportLines(walk, until)) {
     if (line.type === "invoke") operations.push({ start: line });
     else
       assertDefined(

@@ -121,7 +121,10 @@ export const COMMON_CLAIMS: readonly NarrationClaim[] = [
     /^(?:Old and new|Their) embeddings cannot be compared, so a search may miss items$/,
     (t) => t.run.state.workload.secondModel.length > 0,
   ],
-  [/^(\d+) acknowledged writes? (?:has|have) already been lost$/, (t, [, many]) => t.gone === Number(many)],
+  [
+    /^(\d+) acknowledged writes? (?:has|have) already been lost$/,
+    (t, [, many]) => t.gone - t.awaitingRollback === Number(many),
+  ],
   [/^(r\d)'s clients? will be isolated with it$/, () => true],
   [/^A script is running, with more events to come$/, () => true],
   [/^What if the script stopped$/, () => true],

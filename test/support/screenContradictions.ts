@@ -100,10 +100,12 @@ function* checkRequests(screen: Screen, requests: readonly ExportedRequest[]): G
     if (warning !== undefined && !says(row.text, warning.startsWith("missed its") ? "stale" : warning))
       yield `the client says "${warning}" about "${row.text}"`;
   }
+}
+
+function* checkBars(screen: Screen, requests: readonly ExportedRequest[]): Generator<string> {
   const productRequests = requests.filter(({ id }) => id === PRODUCT);
   for (const { operation, text } of screen.bars) {
-    // The History view includes the whole of the current instant, in which a request may be about to begin.
-    const word = productRequests[operation.id]?.word ?? "waiting";
+    const word = productRequests[operation.id]?.word ?? "absent";
     const saysWord = [...WRITE_WORDS, "failed"].find((candidate) => says(text, candidate));
     const expected = ["acknowledged", "answered", "stale", "waiting"].includes(word) ? undefined : word;
     if (saysWord !== expected) yield `the History view has "${text}", which the history calls ${word}`;
@@ -156,10 +158,16 @@ function* checkCaption({ caption, rows }: Screen): Generator<string> {
     yield `"${caption}" does not say that the acknowledgement is late`;
 }
 
-export function findContradictions(screen: Screen, requests: readonly ExportedRequest[]): readonly string[] {
+/** `barRequests` is the history up to the moment that the History view shows. */
+export function findContradictions(
+  screen: Screen,
+  requests: readonly ExportedRequest[],
+  barRequests = requests,
+): readonly string[] {
   return [
     ...checkCounts(screen, requests),
     ...checkRequests(screen, requests),
+    ...checkBars(screen, barRequests),
     ...checkReplicas(screen),
     ...checkCaption(screen),
   ];

@@ -47,7 +47,8 @@ function readMarkers({ store }: ItemWalk): readonly string[] {
 async function readReplicas({ session, item }: ItemWalk) {
   const model = new MapModel(false);
   model.update(await session.query("holdings", INITIAL_HOLDINGS_CURSOR));
-  const position = assertDefined(model.indexById.get(PRODUCT), "the product on the map");
+  // The other traffic may have deleted the product from every replica.
+  const position = model.indexById.get(PRODUCT);
   const comparison = await session.query("search", assertDefined(item.latest, "the product").embedding.values, 3);
   return comparison.answers
     .filter(({ alive }) => alive)
@@ -58,7 +59,7 @@ async function readReplicas({ session, item }: ItemWalk) {
         replicaId: answer.replicaId,
         isStaleOnStage: item.copies.some(({ replicaId, isStale }) => replicaId === answer.replicaId && isStale),
         mapCaption: describeReplicaGaps(model, answer),
-        mapState: ITEM_STATE_LABELS[model.itemStateAt(answer.replicaId, position)],
+        mapState: ITEM_STATE_LABELS[position === undefined ? "absent" : model.itemStateAt(answer.replicaId, position)],
         tab: judgeAnswer(products).label,
         tabForProduct: judgeAnswer(product).label,
       };

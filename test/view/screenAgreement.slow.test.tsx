@@ -2,7 +2,7 @@
 
 import { beforeAll, describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../src/base/ids.ts";
-import { millis } from "../../src/base/units.ts";
+import { micros, millis } from "../../src/base/units.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
 import { controllerStories, regionStories } from "../../src/view/narration/lazyStories.ts";
 import { caseCount } from "../support/cases.ts";
@@ -85,7 +85,11 @@ async function demonstrate(walk: ItemWalk, steps: Iterable<Step>): Promise<reado
   for (const [name, perform] of steps) {
     names.push(name);
     await perform();
-    const contradictions = findContradictions(await readScreen(walk), await listExportedRequests(walk));
+    const [{ inputs }, at] = [await walk.session.inputs(), walk.store.getState().virtualNow];
+    // The History view includes the whole instant of a command, so that a new request appears at once.
+    const hasCommand = inputs.commands.some((timed) => timed.at === at);
+    const barRequests = hasCommand ? await listExportedRequests(walk, micros(at + 1)) : undefined;
+    const contradictions = findContradictions(await readScreen(walk), await listExportedRequests(walk), barRequests);
     if (contradictions.length > 0) return [names.join("; "), ...contradictions];
   }
   return [];
@@ -115,6 +119,14 @@ describe("in demonstrations with a known ending", () => {
     };
     return { ...createSteps(walk), walk, expectAgreement };
   }
+
+  it.each([
+    ["a write that awaits its rollback is not yet called lost", "three regions", 1320],
+    ["a copy is stale if a later write with a slow clock is acknowledged", "no leader", 918],
+  ] as const)("%s", async (_, name, seed) => {
+    const walk = await startWalk({ ...CLUSTERS[name], seed, workload: QUIET });
+    expect(await demonstrate(walk, pickSteps(seed, walk))).toEqual([]);
+  });
 
   it("a read is stale if it misses a write that a slow clock has lost", async () => {
     const { give, write, read, play, expectAgreement } = await start({ mode: "leaderless" });

@@ -29,7 +29,7 @@ import { formatReplicaCount, formatWriteCount, spellQuantity } from "../storyPhr
 import type { Story, StorySuggestion } from "../storyTypes.ts";
 import { offerShowLoss } from "../writes/lostWriteStories.ts";
 import { compareModesAfterRepair, describeReplay } from "../writes/modeResultText.ts";
-import { withLateLosses } from "../writes/writeOutcomeText.ts";
+import { describeEarlierLosses, withLateLosses } from "../writes/writeOutcomeText.ts";
 import { narrateDegradedCluster, narrateWriteOutage } from "./availabilityStories.ts";
 import {
   findSkippedModeChange,
@@ -214,12 +214,11 @@ function narrateHealthy(context: StoryContext): Story {
     writeQuorum === replicaCount
       ? "all replicas have it"
       : `${spellQuantity(writeQuorum, "replica has", "replicas have")} it`;
-  const lostText = `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`;
   return {
     headline: isSingular ? "One replica holds all the data." : defaultSentence,
     reason:
       losses.total > 0
-        ? withLateLosses(lostText, context.state.requests, losses.total)
+        ? describeEarlierLosses(context.state)
         : isSingular
           ? "Each write is stored on only one disk."
           : `A write is acknowledged once ${quorumText}.`,

@@ -23,14 +23,13 @@ import {
   acknowledgesAtOnce,
   formatClientsByReplica,
   formatReplicaCount,
-  formatWriteCount,
   getClientsToIsolate,
   pickFittingHeadline,
   spellQuantity,
 } from "../storyPhrases.ts";
 import type { Story, StorySuggestion } from "../storyTypes.ts";
 import { attributeLosses, compareModes, compareModesAfterRepair } from "../writes/modeResultText.ts";
-import { withLateLosses } from "../writes/writeOutcomeText.ts";
+import { describeEarlierLosses } from "../writes/writeOutcomeText.ts";
 import { describeLaggingFollowers, describeRestartedFollower } from "./catchUpText.ts";
 import { narrateChosenLeader } from "./manualElectionStories.ts";
 import { explainTermJump } from "./termJumpStory.ts";
@@ -154,11 +153,7 @@ function narrateAsynchronous(context: StoryContext, leader: ReplicaSummary): Sto
   if (losses.total > 0) {
     return {
       headline,
-      reason: withLateLosses(
-        `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`,
-        context.state.requests,
-        losses.total,
-      ),
+      reason: describeEarlierLosses(context.state),
       question: "What if it waited for a majority?",
       button: createMajorityQuorumButton(config),
     };

@@ -5,6 +5,9 @@ import { formatDuration } from "../../../base/formatTime.ts";
 import { type Micros, micros } from "../../../base/units.ts";
 import type { RequestsFrame } from "../../../model/protocol/requests/requests.ts";
 import { formatCount } from "../../store/format.ts";
+import { countLossFigures } from "../../store/writes/lostWrites.ts";
+import { formatWriteCount } from "../storyPhrases.ts";
+import type { StoryState } from "../storyTypes.ts";
 
 /** Adds up the outages that overlap a span. An outage that outlasts the span counts to its end. */
 export function describeWriteOutages({ writeOutages }: RequestsFrame, from: Micros, to: Micros): string {
@@ -33,6 +36,14 @@ export function describeLateLosses(
   const subjectAndVerb =
     lostCount === 1 ? "It was" : `${formatCount(lostAfterTimeout)} ${lostAfterTimeout === 1 ? "was" : "were"}`;
   return `${subjectAndVerb} acknowledged only after the timeout.`;
+}
+
+/** Sums up the run's losses, for a story about something else. A write that may still be rolled back is only at risk. */
+export function describeEarlierLosses(state: StoryState): string {
+  const { lost, atRisk } = countLossFigures(state);
+  if (lost === 0) return `${formatWriteCount(atRisk, "acknowledged")} ${atRisk === 1 ? "is" : "are"} at risk.`;
+  const sentence = `${formatWriteCount(lost, "acknowledged")} ${lost === 1 ? "has" : "have"} already been lost.`;
+  return withLateLosses(sentence, state.requests, lost);
 }
 
 /** Appends {@link describeLateLosses} to `reason`. */
