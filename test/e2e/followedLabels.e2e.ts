@@ -28,7 +28,7 @@ const SETUPS: readonly Setup[] = [
   RAFT,
   { name: "leaderless", counts: [3, 5, 9], cluster: LEADERLESS },
   { name: "controller", counts: [3, 5, 9], cluster: { controller: {} } },
-  { name: "partitioned", counts: [5, 9], cluster: LEADERLESS, faults: [PARTITION] },
+  { name: "partitioned", counts: [5, 7, 9], cluster: LEADERLESS, faults: [PARTITION] },
   {
     name: "stopped",
     counts: [3, 5],

@@ -21,6 +21,8 @@ const MAX_LABELLED_MESSAGES = 24;
 const MIN_ROOMY_TEXT_SIZE = 15;
 /** A stage with narrower labels on its replicas has no room for the timestamps of messages. */
 const MIN_WIDTH_FOR_STAMPS = 150;
+/** A write goes to all replicas at once, so a larger cluster has room only for short labels without timestamps. */
+const MAX_REPLICAS_FOR_LONG_LABELS = 5;
 
 /** On a crowded stage, the longest labels would not fit near their links. */
 const SHORT_LABELS: Partial<Record<MessageRole, string>> = { acknowledged: "✓ ack", commit: "commit" };
@@ -78,7 +80,9 @@ function listMessages(
     ...overlays,
     ...layout.clients.map(locateStatusIcon),
   ]);
-  const stampedItem = (layout.sizes.copySpace?.width ?? 0) >= MIN_WIDTH_FOR_STAMPS ? followedItem : undefined;
+  const isCrowded = config.cluster.replicaCount > MAX_REPLICAS_FOR_LONG_LABELS;
+  const showsStamps = !isCrowded && (layout.sizes.copySpace?.width ?? 0) >= MIN_WIDTH_FOR_STAMPS;
+  const stampedItem = showsStamps ? followedItem : undefined;
   const ofItem = new Map(isFollowing ? followedItem?.messages.map((message) => [message.messageId, message]) : []);
   const messages = [...new Set([...ofItem.keys(), ...traffic.keys()])].flatMap((id): readonly LabelledMessage[] => {
     const flight = flights.find((candidate) => candidate.id === id);
@@ -88,7 +92,7 @@ function listMessages(
     const isLost = flight.lostAt !== undefined && flight.lostAt <= virtualNow;
     const hue = messageHue(flight, config.cluster, stageHues(frame));
     const message = ofItem.get(id);
-    const text = message ? formatLabel(message, stampedItem, isLost, isCompact) : (traffic.get(id) ?? "");
+    const text = message ? formatLabel(message, stampedItem, isLost, isCompact || isCrowded) : (traffic.get(id) ?? "");
     return [{ flight, path, text, hue, isLost, textSize, layout, obstacles }];
   });
   return messages
