@@ -27,7 +27,7 @@ function PartSummary({ part, lessons }: { readonly part: CatalogPart; readonly l
         .filter(({ kind }) => kind === "lesson")
         .map(({ name, number, title }) => (
           <p key={name}>
-            {number} <b className="study-title">{title}.</b>{" "}
+            {number} <b className="study-title">{title.endsWith("?") ? title : `${title}.`}</b>{" "}
             {lessons.find((scenario) => scenario.name === name)?.lesson.metadata.takeHome}{" "}
             <b className="nowrap">{FORMULAS[name]}</b>
           </p>
