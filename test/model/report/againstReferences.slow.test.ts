@@ -132,6 +132,23 @@ it("reports the reference's lost writes that were acknowledged after their timeo
   expect(modes.size).toBe(2);
 });
 
+it("counts a leaderless item's earlier writes when the last disk that has them is wiped", () => {
+  const { report, shards } = runWithReferences({
+    format: "replicascope-scenario",
+    version: 1,
+    cluster: { mode: "leaderless" },
+    workload: { clients: 1 },
+    actions: [
+      { at: "1s", do: "write", id: "p-001", draft: 1 },
+      { at: "2s", do: "crash", replica: "r3" },
+      { at: "2100ms", do: "write", id: "p-001", draft: 2 },
+      ...["r1", "r2", "r3"].map((replica, index) => ({ at: `${3_000 + index}ms`, do: "wipe", replica })),
+    ],
+    until: "4s",
+  });
+  expect([report.writes.lost, shards[0]?.losses.sample()]).toEqual([2, 2]);
+});
+
 it("counts doomed writes that are left only in a snapshot", () => {
   const { report, shards } = runWithReferences(DOOMED_IN_SNAPSHOT);
   expect([report.writes.lost, shards[0]?.losses.sample()]).toEqual([33, 33]);

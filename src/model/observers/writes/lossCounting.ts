@@ -9,7 +9,7 @@ import { isAllowedResurrection, reportLostWrite, reportResurrection } from "../g
 import { withoutDepartedReplicas } from "../guarantees/membershipTracking.ts";
 import { hasCheckers } from "../guarantees/violations.ts";
 import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
-import { findReplacingVersion, markLostPredecessors } from "../leaderless/leaderlessTruth.ts";
+import { findReplacingVersion, type LeaderlessTruth, markLostPredecessors } from "../leaderless/leaderlessTruth.ts";
 import { type Outbox, reportToAll } from "../viewOutbox.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { computeLosses, dropLostSettledWrites } from "./lostWrites.ts";
@@ -48,6 +48,16 @@ export function countOrphanedLosses(
   const lostWrites = retainOrphanedEntries(monitor.truth, keptEntries);
   recordLostWrites(monitor, cluster, at, lostWrites);
   if (lostWrites.length > 0) countSettledLosses(monitor, cluster);
+}
+
+/** An item's earlier writes can outlast its latest write on another disk, and are lost only when that disk goes too. */
+export function countLostPredecessors(monitor: LossCounter, truth: LeaderlessTruth, cluster: ClusterView): void {
+  const remaining = withoutDepartedReplicas(cluster);
+  for (const [id, writes] of truth.writes) {
+    // An item that was deleted last is absent as it should be.
+    const isLatestLost = writes.some(({ acknowledged, item }) => acknowledged?.isLost && item !== undefined);
+    if (isLatestLost) countLosses(monitor, markLostPredecessors(truth, remaining, id));
+  }
 }
 
 export function countLosses(monitor: LossCounter, lostWrites: WriteTally): void {
