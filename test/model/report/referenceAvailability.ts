@@ -24,7 +24,8 @@ export function couldAcknowledgeWrite({ state, replicas }: LocalCluster): boolea
   return running.some((one) => {
     if (!state.clients.some(({ id }) => areLinked(id, one.id))) return false;
     const reached = running.filter(({ id }) => areLinked(id, one.id));
-    const isEmpty = (other: AnyReplica) => hasLog(other) && other.lastApplied < 0;
+    // A wiped replica that has led since may have applied entries, but it still needs a snapshot as a follower.
+    const isEmpty = (other: AnyReplica) => hasLog(other) && other.log.snapshot.lastIncludedIndex < 0;
     const storing = idsOf(reached.filter((other) => !other.conditions.refusesWrites && !isEmpty(other)));
     if (!hasLog(one)) {
       const coordinator = { id: one.id, config, conditions: one.conditions };
