@@ -228,8 +228,8 @@ test("each phone gets one action, even across a server restart, and its result o
     let outcome = "";
     for (const [at, phone] of [first, second].entries()) {
       await expect(phone.getByText(/^At the end, /)).toBeVisible();
-      const [lost, refused] = await phone.locator("#figures b").allInnerTexts();
-      outcome = `Orders lost: ${lost}. Orders refused: ${refused}.`;
+      const [lost, unsuccessful] = await phone.locator("#figures b").allInnerTexts();
+      outcome = `Orders lost: ${lost}. Orders unsuccessful: ${unsuccessful}.`;
       await expect(marks.nth(at)).toHaveAccessibleName(new RegExp(outcome));
     }
     await expectAccessible(page, "the marks of a turn");
