@@ -54,7 +54,7 @@ export function countOrphanedLosses(
 export function countLostPredecessors(monitor: LossCounter, truth: LeaderlessTruth, cluster: ClusterView): void {
   const remaining = withoutDepartedReplicas(cluster);
   for (const [id, writes] of truth.writes) {
-    // An item that was deleted last is absent as it should be.
+    // If the latest write was a delete, the item is meant to be absent, so its earlier writes are not lost.
     const isLatestLost = writes.some(({ acknowledged, item }) => acknowledged?.isLost && item !== undefined);
     if (isLatestLost) countLosses(monitor, markLostPredecessors(truth, remaining, id));
   }

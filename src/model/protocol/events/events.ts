@@ -177,7 +177,7 @@ export type ClientEvent =
  */
 export type CommandSource = "script" | "gameDay" | "time" | "move" | "order";
 
-/** What a command's description needs, and the command itself does not say. */
+/** Facts about the run that are needed to describe a command, but are not part of the command. */
 export interface CommandDetails {
   /** For a message fault: the sender and the receiver of the message. */
   readonly link?: { readonly from: Address; readonly to: Address };

@@ -13,7 +13,10 @@ export async function endScriptedElections(services: AppServices): Promise<void>
     await endScript(services);
 }
 
-/** Returns to the moment before the first timeout, or to the start of a scenario that opens paused, if its script chose that candidate. */
+/**
+ * Returns to the moment before the first timeout. If that timeout is scripted, and the scenario opens paused as a
+ * figure does, the scenario restarts instead.
+ */
 export async function undoTimeouts(services: AppServices): Promise<void> {
   const { commands: allCommands } = (await services.session.inputs()).inputs;
   const isScripted = allCommands.find(({ command }) => command.kind === "timeOut")?.script;
