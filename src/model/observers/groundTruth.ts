@@ -29,8 +29,9 @@ export interface ItemTruth {
 }
 
 export interface GroundTruth extends OrphanTracking {
-  /** The last committed membership and its members' slots. Only these replicas' disks count. */
+  /** The last committed membership. */
   members: Members;
+  /** The slots of the replicas whose disks count: those members, and any other replica that has been elected since. */
   slots: readonly number[];
   /** If true, a write that a majority has overwritten can never return. */
   readonly electsLeader: boolean;

@@ -17,7 +17,12 @@ import { couldAcknowledgeWrite } from "./referenceAvailability.ts";
 import { ReferenceBusy } from "./referenceBusy.ts";
 import { addUpExposure, type Interval, ReferenceShard } from "./referenceExposure.ts";
 import { ReferenceLosses } from "./referenceLosses.ts";
-import { DOOMED_IN_SNAPSHOT, LAST_COPY_IN_FLIGHT, PARTITION_ENDS_WHILE_IDLE } from "./regressionScenarios.ts";
+import {
+  DOOMED_IN_SNAPSHOT,
+  LAST_COPY_IN_FLIGHT,
+  OLD_MEMBERS_ELECT_AGAIN,
+  PARTITION_ENDS_WHILE_IDLE,
+} from "./regressionScenarios.ts";
 
 const SEEDS = Array.from({ length: caseCount(100, 5) }, (_, at) => at + 1);
 
@@ -132,7 +137,10 @@ it("reports the reference's lost writes that were acknowledged after their timeo
   expect(modes.size).toBe(2);
 });
 
-it("counts a leaderless item's earlier writes when the last disk that has them is wiped", () => {
+it.each([
+  ["is wiped", [{ at: "3002ms", do: "wipe", replica: "r3" }]],
+  ["leaves the cluster", [{ at: "3002ms", do: "removeReplica", replica: "r3" }]],
+])("counts a leaderless item's earlier writes when the last replica that has them %s", (_, actions) => {
   const { report, shards } = runWithReferences({
     format: "replicascope-scenario",
     version: 1,
@@ -142,11 +150,23 @@ it("counts a leaderless item's earlier writes when the last disk that has them i
       { at: "1s", do: "write", id: "p-001", draft: 1 },
       { at: "2s", do: "crash", replica: "r3" },
       { at: "2100ms", do: "write", id: "p-001", draft: 2 },
-      ...["r1", "r2", "r3"].map((replica, index) => ({ at: `${3_000 + index}ms`, do: "wipe", replica })),
+      ...["r1", "r2"].map((replica, index) => ({ at: `${3_000 + index}ms`, do: "wipe", replica })),
+      ...actions,
     ],
-    until: "4s",
+    until: "15s",
   });
   expect([report.writes.lost, shards[0]?.losses.sample()]).toEqual([2, 2]);
+});
+
+it("does not count the writes of a leader that the old members elect after a forced new cluster", () => {
+  const countLost = (until: string) => {
+    const { report, shards } = runWithReferences({ ...OLD_MEMBERS_ELECT_AGAIN, until });
+    return [report.writes.lost, shards[0]?.losses.sample()];
+  };
+  expect([countLost("8s"), countLost("11s")]).toEqual([
+    [200, 200],
+    [200, 200],
+  ]);
 });
 
 it("counts doomed writes that are left only in a snapshot", () => {

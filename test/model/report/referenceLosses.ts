@@ -1,11 +1,17 @@
 // A slow reference for `writes.lost`. It remembers every acknowledged write, and looks for each on every disk after every instant.
+import type { ReplicaId } from "../../../src/base/ids.ts";
 import { readControllerFacts } from "../../../src/model/cluster/controllerFacts.ts";
 import { committedMembers, remainingReplicas } from "../../../src/model/cluster/membership.ts";
 import type { LocalCluster } from "../../../src/model/cluster/run.ts";
 import { liveLeader, type ReplicaRecord } from "../../../src/model/cluster/world.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
 import { compareVersions, type Version } from "../../../src/model/protocol/item.ts";
-import { allMembersOf, voterSetsOf, votersOf } from "../../../src/model/protocol/membership/membership.ts";
+import {
+  allMembersOf,
+  type Members,
+  voterSetsOf,
+  votersOf,
+} from "../../../src/model/protocol/membership/membership.ts";
 import { lastLogVersion } from "../../../src/model/replica/log.ts";
 
 interface Write {
@@ -28,6 +34,8 @@ export class ReferenceLosses {
   /** The item of each delete that has ever been on a disk. */
   readonly #tombstones = new Map<Version, string>();
   readonly #givenUp = new Set<number>();
+  /** For each replica, the membership that was committed when it last became leader. */
+  readonly #electedUnder = new Map<ReplicaId, Members>();
 
   constructor({ state }: LocalCluster) {
     this.#state = state;
@@ -44,7 +52,10 @@ export class ReferenceLosses {
     client: (_, { input }) => {
       if (input.kind === "retry") this.#givenUp.delete(input.requestId);
     },
-    fact: ({ fact, at }) => {
+    fact: (event) => {
+      const { fact, at } = event;
+      if (event.source === "replica" && fact.kind === "becameLeader")
+        this.#electedUnder.set(event.replicaId, committedMembers(this.#state));
       if (fact.kind === "writeUnknown") this.#givenUp.add(fact.requestId);
       if (fact.kind !== "writeAcknowledged") return;
       const sentAt = this.#sentAt.get(fact.requestId) ?? at;
@@ -113,10 +124,13 @@ export class ReferenceLosses {
     const leader = liveLeader(this.#state);
     if (leader && voters.every(({ disk }) => lastLogVersion(disk).term <= leader.status.currentTerm))
       winners.push(leader);
+    const holders = replicas.filter(
+      ({ id }) => allMembersOf(group).includes(id) || this.#electedUnder.get(id) === group,
+    );
     const lost = this.#writes.filter((write) => {
       const { term, logIndex } = write.version;
       const termOn = (member: ReplicaRecord) => logs.get(member)?.[logIndex] ?? 0;
-      const isStored = replicas.some((member) => allMembersOf(group).includes(member.id) && termOn(member) === term);
+      const isStored = holders.some((member) => termOn(member) === term);
       write.isLost ||= !isStored && !this.#isInFlight(write.version);
       write.isLost ||= eligible === undefined && this.#isMajority((member) => termOn(member) > term);
       const isOverruled = leader !== undefined && leader.status.currentTerm > term && termOn(leader) !== term;

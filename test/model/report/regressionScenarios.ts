@@ -52,6 +52,20 @@ export const LAST_COPY_IN_FLIGHT = {
   ],
 };
 
+/** r1 was not stopped, and becomes leader at 6,977 ms, although the last committed membership has only r3. */
+export const OLD_MEMBERS_ELECT_AGAIN = {
+  format: "replicascope-scenario",
+  version: 1,
+  seed: 24,
+  cluster: { mode: "async", processingCost: "0s" },
+  workload: { writesPerSecond: 30, embedding: "letters" },
+  actions: [
+    { at: "270ms", do: "removeReplica", replica: "r2" },
+    { at: "2491ms", do: "forceNewCluster", replica: "r3" },
+    { at: "6918ms", do: "wipe", replica: "r3" },
+  ],
+};
+
 /** One of two overlapping partitions ends while a shard is idle. */
 export const PARTITION_ENDS_WHILE_IDLE = {
   format: "replicascope-scenario",

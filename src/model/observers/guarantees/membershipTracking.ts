@@ -10,7 +10,6 @@ import type { DiskChange } from "../../protocol/replication/log.ts";
 import { countGuaranteedCopies } from "../../protocol/replication/quorumSizes.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import { type DivergenceState, recordReplacedDisk } from "../leaderless/leaderlessDivergence.ts";
-import { itemsWritten, markLostWrites } from "../leaderless/leaderlessTruth.ts";
 import { restartConvergenceDeadline } from "../leaderless/leaderlessVerdicts.ts";
 import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
 import { recheckAfterMembershipChange } from "../writes/writeDurability.ts";
@@ -25,9 +24,13 @@ interface TrackedState {
 /** Follows a fact of a run whose members may change. Returns the writes that no member has any more. */
 export function trackMembership(
   { truth, verdicts }: TrackedState,
-  { fact }: ClusterEvent,
+  event: ClusterEvent,
   cluster: ClusterView,
 ): readonly AcknowledgedWrite[] {
+  const { fact } = event;
+  // After a forced new cluster, the old members can elect a leader again, whose writes then reach the new member.
+  if (event.source === "replica" && fact.kind === "becameLeader")
+    truth.slots = [...new Set([...truth.slots, slotOf(event.replicaId)])];
   const members = committedMembers(cluster);
   const isChanged = members !== truth.members;
   if (verdicts !== undefined && (isChanged || fact.kind === "replicaAdded" || fact.kind === "replicaLeft")) {
@@ -66,27 +69,26 @@ function updateAfterAnnouncement(
   updateGuarantees(verdicts, cluster, cluster.now);
 }
 
-/** Follows a fact of a run without a leader whose members may change. Returns the writes that no member has any more. */
+/** Follows a fact of a run without a leader whose members may change. Returns true if a disk has come or gone. */
 export function trackLeaderlessMembership(
   { truth, verdicts }: TrackedState,
   divergence: DivergenceState,
   { fact }: ClusterEvent,
   cluster: ClusterView,
-): readonly AcknowledgedWrite[] {
+): boolean {
   if (fact.kind === "membersTold") {
     const { members } = fact.configuration;
     const hasGrown = members.voters.length > truth.members.voters.length;
     truth.members = members;
     if (verdicts !== undefined) updateAfterAnnouncement(verdicts, cluster, hasGrown, fact.unheard);
   }
-  if (fact.kind !== "replicaAdded" && fact.kind !== "replicaLeft") return [];
+  if (fact.kind !== "replicaAdded" && fact.kind !== "replicaLeft") return false;
   const currentWorld = withoutDepartedReplicas(cluster);
   divergence.missing[slotOf(fact.replicaId)] = new Map();
   divergence.removedCount = cluster.replicas.length - currentWorld.replicas.length;
   truth.slots = currentWorld.replicas.map(({ id }) => slotOf(id));
   recordReplacedDisk(divergence, currentWorld, fact.replicaId);
-  const { leaderless: writes } = truth;
-  return writes === undefined ? [] : itemsWritten(writes).flatMap((id) => markLostWrites(writes, currentWorld, id));
+  return true;
 }
 
 /** True if this disk change may alter the membership in effect on its replica. */

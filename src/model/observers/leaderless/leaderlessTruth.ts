@@ -315,6 +315,13 @@ export function markLostWrites(
   return lostWrites;
 }
 
+/** True if an item's latest write is lost. That excludes a delete, after which the item is meant to be absent. */
+export function hasLostLatestWrite({ writes }: LeaderlessTruth, id: string): boolean {
+  const itemWrites = writes.get(id) ?? [];
+  const isLost = itemWrites.some(({ acknowledged, item }) => acknowledged?.isLost && item !== undefined);
+  return isLost && !itemWrites.some(({ isForgotten }) => isForgotten);
+}
+
 /**
  * Marks and counts the earlier writes of an item that went with its latest write: all that began after the newest
  * version that is left on any disk.

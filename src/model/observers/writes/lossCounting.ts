@@ -9,7 +9,13 @@ import { isAllowedResurrection, reportLostWrite, reportResurrection } from "../g
 import { withoutDepartedReplicas } from "../guarantees/membershipTracking.ts";
 import { hasCheckers } from "../guarantees/violations.ts";
 import type { DivergenceState } from "../leaderless/leaderlessDivergence.ts";
-import { findReplacingVersion, type LeaderlessTruth, markLostPredecessors } from "../leaderless/leaderlessTruth.ts";
+import {
+  findReplacingVersion,
+  hasLostLatestWrite,
+  itemsWritten,
+  markLostPredecessors,
+  markLostWrites,
+} from "../leaderless/leaderlessTruth.ts";
 import { type Outbox, reportToAll } from "../viewOutbox.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { computeLosses, dropLostSettledWrites } from "./lostWrites.ts";
@@ -50,13 +56,20 @@ export function countOrphanedLosses(
   if (lostWrites.length > 0) countSettledLosses(monitor, cluster);
 }
 
-/** An item's earlier writes can outlast its latest write on another disk, and are lost only when that disk goes too. */
-export function countLostPredecessors(monitor: LossCounter, truth: LeaderlessTruth, cluster: ClusterView): void {
+/** Counts the writes that are lost now that a leaderless cluster has other versions or hints of the items `ids`. */
+export function countLeaderlessLosses(
+  monitor: LossCounter,
+  cluster: ClusterView,
+  at: Micros,
+  ids?: readonly string[],
+): void {
+  const { leaderless } = monitor.truth;
+  if (leaderless === undefined) return;
   const remaining = withoutDepartedReplicas(cluster);
-  for (const [id, writes] of truth.writes) {
-    // If the latest write was a delete, the item is meant to be absent, so its earlier writes are not lost.
-    const isLatestLost = writes.some(({ acknowledged, item }) => acknowledged?.isLost && item !== undefined);
-    if (isLatestLost) countLosses(monitor, markLostPredecessors(truth, remaining, id));
+  for (const id of ids ?? itemsWritten(leaderless)) {
+    recordLostWrites(monitor, cluster, at, markLostWrites(leaderless, remaining, id));
+    // An item's earlier writes can outlast its latest write on another disk, and are lost only when that copy goes too.
+    if (hasLostLatestWrite(leaderless, id)) countLosses(monitor, markLostPredecessors(leaderless, remaining, id));
   }
 }
 
