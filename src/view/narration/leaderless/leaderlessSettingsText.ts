@@ -28,41 +28,45 @@ const READ_REPAIR_TEXT: Readonly<Record<ReadRepair, string>> = {
   blocking: "reads wait for read repair",
 };
 
-function listSettingClauses(settings: LeaderlessConfig): readonly string[] {
-  const { conflictRule, readRepair, hintedHandoff, antiEntropy, antiEntropyInterval, declareDownAfter } = settings;
-  return [
-    CONFLICT_RULE_TEXT[conflictRule],
-    READ_REPAIR_TEXT[readRepair],
-    settings.askBeforeWriting ? "coordinators read before writing" : "timestamps come from the coordinator’s clock",
-    hintedHandoff ? "hinted handoff is on" : "hinted handoff is off",
-    ...(settings.sloppyQuorum ? ["stand-ins count towards W and R"] : []),
-    ...(hintedHandoff && settings.hintInterval ? [`hints leave every ${formatDuration(settings.hintInterval)}`] : []),
-    ...(settings.forwardSearchesFor ? ["a search that needs one replica is forwarded to a random one"] : []),
-    ...(declareDownAfter ? [`a silent replica counts as down after ${formatDuration(declareDownAfter)}`] : []),
-    ...(settings.rotatingClients ? ["clients rotate over the replicas"] : []),
-    antiEntropy ? `anti-entropy runs every ${formatDuration(antiEntropyInterval)}` : "anti-entropy is off",
-    ...(antiEntropy && settings.repairDelay
-      ? [`anti-entropy skips writes from the last ${formatDuration(settings.repairDelay)}`]
-      : []),
-    settings.confirmNeighbours ? "search results are confirmed" : "search results are not confirmed",
-    `tombstones are kept for ${formatDuration(settings.tombstoneGrace)}`,
-    settings.quorumOf === "all" ? "quorums count all regions" : "quorums count only the local region",
-  ];
+/** A clause for each setting, by its name. Some settings have none, or none while they are off. */
+function describeEachSetting(settings: LeaderlessConfig): Readonly<Record<string, string | false | 0 | undefined>> {
+  const { hintedHandoff, hintInterval, antiEntropy, antiEntropyInterval, repairDelay, declareDownAfter } = settings;
+  const repair = antiEntropy && `anti-entropy runs every ${formatDuration(antiEntropyInterval)}`;
+  return {
+    conflictRule: CONFLICT_RULE_TEXT[settings.conflictRule],
+    readRepair: READ_REPAIR_TEXT[settings.readRepair],
+    askBeforeWriting: settings.askBeforeWriting
+      ? "coordinators read before writing"
+      : "timestamps come from the coordinator’s clock",
+    hintedHandoff: hintedHandoff ? "hinted handoff is on" : "hinted handoff is off",
+    sloppyQuorum: settings.sloppyQuorum && "stand-ins count towards W and R",
+    hintInterval: hintedHandoff && hintInterval && `hints leave every ${formatDuration(hintInterval)}`,
+    forwardSearchesFor: settings.forwardSearchesFor && "a search that needs one replica is forwarded to a random one",
+    declareDownAfter: declareDownAfter && `a silent replica counts as down after ${formatDuration(declareDownAfter)}`,
+    rotatingClients: settings.rotatingClients && "clients rotate over the replicas",
+    antiEntropy: repair || "anti-entropy is off",
+    antiEntropyInterval: repair,
+    repairDelay: antiEntropy && repairDelay && `anti-entropy skips writes from the last ${formatDuration(repairDelay)}`,
+    confirmNeighbours: settings.confirmNeighbours ? "search results are confirmed" : "search results are not confirmed",
+    tombstoneGrace: `tombstones are kept for ${formatDuration(settings.tombstoneGrace)}`,
+    quorumOf: settings.quorumOf === "all" ? "quorums count all regions" : "quorums count only the local region",
+  };
 }
 
-function countChanges(previous: LeaderlessConfig, settings: LeaderlessConfig): number {
+const TURNED_OFF_TEXT: Readonly<Record<string, string>> = {
+  sloppyQuorum: "stand-ins no longer count towards W and R",
+  repairDelay: "anti-entropy no longer skips recent writes",
+};
+
+/** With `previous`, names only what has changed. */
+export function describeLeaderlessSettings(settings: LeaderlessConfig, previous = settings): string {
+  const clauses = describeEachSetting(settings);
   const [before, after] = [new Map(Object.entries(previous)), new Map(Object.entries(settings))];
-  return Object.keys({ ...previous, ...settings }).filter((key) => before.get(key) !== after.get(key)).length;
-}
-
-/** With `previous`, names only what has changed, unless a change has no clause of its own. */
-export function describeLeaderlessSettings(settings: LeaderlessConfig, previous?: LeaderlessConfig): string {
-  const clauses = listSettingClauses(settings);
-  const previousClauses = previous === undefined ? [] : listSettingClauses(previous);
-  const changes = clauses.filter((clause) => !previousClauses.includes(clause));
-  if (previous?.sloppyQuorum && !settings.sloppyQuorum) changes.push("stand-ins no longer count towards W and R");
-  const isComplete = previous !== undefined && changes.length >= Math.max(1, countChanges(previous, settings));
-  return formatList(isComplete ? changes : clauses);
+  const changes = Object.keys({ ...previous, ...settings })
+    .filter((name) => before.get(name) !== after.get(name))
+    .map((name) => clauses[name] || (!after.get(name) && TURNED_OFF_TEXT[name]) || `“${name}” has a new value`);
+  const phrases = changes.length > 0 ? changes : Object.values(clauses).flatMap((clause) => clause || []);
+  return formatList([...new Set(phrases)]);
 }
 
 /** Undefined if hints leave as soon as their replica is heard from. */

@@ -26,12 +26,12 @@ it.each([
     { readRepair: "blocking", conflictRule: "siblings" },
     "From now on, both versions are kept and reads wait for read repair",
   ],
-  // This setting has no clause, so the sentence describes them all.
+  [{ antiEntropy: true, antiEntropyInterval: "2s" }, "From now on, anti-entropy runs every 2 s"],
   [
-    { maxHints: 5, readRepair: "blocking" },
-    expect.stringMatching(/^From now on, the later timestamp wins, reads wait/),
+    { maxHints: 5, sloppyQuorum: false },
+    "From now on, stand-ins no longer count towards W and R and “maxHints” has a new value",
   ],
-  [{ maxHints: 5 }, expect.stringMatching(/^From now on, the later timestamp wins, .* quorums count all regions$/)],
+  [{ sloppyQuorum: true }, expect.stringMatching(/^From now on, the later timestamp wins, .* count all regions$/)],
 ])("names only the leaderless settings that change: %j", async (change, sentence) => {
   const actions = [{ at: "1s", do: "setLeaderless", ...change }];
   expect(await describeCommands({ ...readBuiltInFile("figure-sloppy-quorum"), actions })).toEqual([sentence]);
