@@ -141,16 +141,20 @@ describe("the leaderless figures", () => {
   });
 
   it.each([
-    ["r2", "2 writes, nothing lost", false],
-    ["r3", "concurrent write discarded", true],
-  ])("calls a later write through %s concurrent only if that replica missed the first", async (to, label, isWarned) => {
-    const { verdict, ending } = await play(
-      "figure-quorums",
-      { at: "1250ms", do: "restart", replica: "r1" },
-      { at: "1300ms", do: "write", client: "c2", id: "p-043", draft: 2, to },
-    );
-    expect([verdict, ending.includes("c1 is never told.")]).toEqual([label, isWarned]);
-  });
+    ["c2", "r2", "2 writes, nothing lost", false],
+    ["c2", "r3", "concurrent write discarded", true],
+    ["c1", "r3", "2 writes, nothing lost", false],
+  ])(
+    "calls %s's later write through %s concurrent only if neither knew the first",
+    async (client, to, label, isWarned) => {
+      const { verdict, ending } = await play(
+        "figure-quorums",
+        { at: "1250ms", do: "restart", replica: "r1" },
+        { at: "1300ms", do: "write", client, id: "p-043", draft: 2, to },
+      );
+      expect([verdict, ending.includes("c1 is never told.")]).toEqual([label, isWarned]);
+    },
+  );
 
   it("says so if no client can reach a replica", async () => {
     const actions = [
