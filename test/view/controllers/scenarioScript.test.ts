@@ -8,6 +8,7 @@ import { endScriptedElections } from "../../../src/view/controllers/replication/
 import { endScript, restartRun, startLesson, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { tryCommand } from "../../../src/view/controllers/tryCommand.ts";
 import { actionById } from "../../../src/view/ui/shared/actions/actions.ts";
+import { loadBuiltInPuzzle } from "../../../src/view/ui/teaching/puzzle/puzzleLoading.ts";
 import { compileInputs } from "../../support/compileInputs.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
@@ -48,22 +49,27 @@ describe("a scenario's script", () => {
   });
 
   it.each([
-    ["off", "manual", 0],
-    ["on", undefined, 1],
-  ])("gives way to the user's candidate only if the election timers are off: %s", async (_, electionTimers, count) => {
-    const page = await createHeadlessPage();
-    const inputs = compileInputs({
-      cluster: { electionTimers },
-      actions: [{ at: "5s", do: "timeOut", replica: "r2" }],
-    });
-    await page.session.open(
-      { ...inputs, commands: inputs.commands.map((timed) => ({ ...timed, script: true })) },
-      seconds(1),
-    );
-    await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(1)));
-    await endScriptedElections(page);
-    expect((await page.session.inputs()).inputs.commands).toHaveLength(count);
-  });
+    ["off", "manual", undefined, 0],
+    ["on", undefined, undefined, 1],
+    ["off in a puzzle", "manual", loadBuiltInPuzzle("two-leaders"), 1],
+  ])(
+    "gives way to the user's candidate only with the election timers off: %s",
+    async (_, electionTimers, scenario, count) => {
+      const page = await createHeadlessPage();
+      const inputs = compileInputs({
+        cluster: { electionTimers },
+        actions: [{ at: "5s", do: "timeOut", replica: "r2" }],
+      });
+      await page.session.open(
+        { ...inputs, commands: inputs.commands.map((timed) => ({ ...timed, script: true })) },
+        seconds(1),
+      );
+      await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(1)));
+      page.store.patchState({ scenario });
+      await endScriptedElections(page);
+      expect((await page.session.inputs()).inputs.commands).toHaveLength(count);
+    },
+  );
 
   it("is restored in full on restart, even for a run opened from a link", async () => {
     const page = await aLesson();

@@ -4,7 +4,10 @@ import { isPuzzleOpen } from "../../store/lessons/puzzle.ts";
 import { endScript, restartRun, rewriteRun } from "../runLifecycle.ts";
 import type { AppServices } from "../services.ts";
 
-/** With the election timers off, a script's later elections would disturb the one that the user starts. */
+/**
+ * With the election timers off, a script's later elections would disturb the one that the user starts. A puzzle keeps
+ * its script, because the script holds the faults that the user has to survive.
+ */
 export async function endScriptedElections(services: AppServices): Promise<void> {
   const state = services.store.getState();
   if (state.config?.cluster.electionTimers !== "manual" || isPuzzleOpen(state)) return;
