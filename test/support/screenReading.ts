@@ -49,6 +49,8 @@ async function readReplicas({ session, item }: ItemWalk) {
   model.update(await session.query("holdings", INITIAL_HOLDINGS_CURSOR));
   // The other traffic may have deleted the product from every replica.
   const position = model.indexById.get(PRODUCT);
+  if (item.copies.some(({ isStopped, isStandIn, applied }) => !isStopped && !isStandIn && applied.length > 0))
+    assertDefined(position, "the product on the map");
   const comparison = await session.query("search", assertDefined(item.latest, "the product").embedding.values, 3);
   return comparison.answers
     .filter(({ alive }) => alive)
