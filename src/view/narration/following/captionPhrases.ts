@@ -60,6 +60,12 @@ export function includesVersion(versions: readonly ItemVersion[], version: ItemV
   return versions.some(({ number }) => number === version?.number);
 }
 
+/** The messages that carry the same write as the first. Hints for different replicas can be different writes. */
+export function filterBySameWrite(messages: readonly ItemMessage[]): readonly ItemMessage[] {
+  const newest = messages[0]?.versions[0];
+  return messages.filter(({ versions }) => newest === undefined || includesVersion(versions, newest));
+}
+
 export function listWrites({ operations }: FollowedItem): readonly ItemWrite[] {
   return operations.filter((operation) => operation.kind === "write");
 }

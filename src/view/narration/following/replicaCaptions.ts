@@ -10,6 +10,7 @@ import {
   type CaptionContext,
   createCaption,
   describeQuorum,
+  filterBySameWrite,
   findReplica,
   findWrite,
   includesVersion,
@@ -206,10 +207,11 @@ const narrateRepair: Narrator = ({ context, name, sent, received, listSent }) =>
   const first = sent.find(({ role }) => role in REPAIRS);
   const repair = first && REPAIRS[first.role];
   if (first === undefined || repair === undefined) return undefined;
+  const carriers = filterBySameWrite(listSent(first.role));
   return createCaption(
-    `${repair.name} takes ${nameNewest(first.versions)} from ${name} to ${nameReceivers(listSent(first.role))}.`,
+    `${repair.name} takes ${nameNewest(first.versions)} from ${name} to ${nameReceivers(carriers)}.`,
     received?.role === "answer" && `${displayName(received.from)} answered with ${formatAnswer(received.versions)}.`,
-    ...describeObstacles(listSent(first.role)),
+    ...describeObstacles(carriers),
     first.role === "hint" && !leaderlessConfigOf(context.health.config).hintedHandoff
       ? "Hinted handoff is off, but earlier hints are still delivered."
       : repair.reason,

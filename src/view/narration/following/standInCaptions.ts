@@ -12,6 +12,7 @@ import type { Story } from "../storyTypes.ts";
 import {
   type CaptionContext,
   createCaption,
+  filterBySameWrite,
   findWrite,
   nameNewest,
   nameReceivers,
@@ -73,12 +74,14 @@ function narrateOwnStep({ replicaId, before, after, received, sent }: ReplicaSte
       `${name} confirms ${nameNewest(message.versions)} to ${displayName(message.to)}.`,
       "The stand-in already has this hint.",
     );
-  if (message?.role === "hint")
+  if (message?.role === "hint") {
+    const offers = filterBySameWrite(sent);
     return createCaption(
-      `${name} offers ${nameNewest(message.versions)} to ${nameReceivers(sent)}.`,
-      ...describeObstacles(sent),
+      `${name} offers ${nameNewest(message.versions)} to ${nameReceivers(offers)}.`,
+      ...describeObstacles(offers),
       "A stand-in offers its hints in rounds, until they are confirmed.",
     );
+  }
   if (message?.role !== "answer") return undefined;
   return createCaption(
     `${name} answers ${displayName(message.to)} with ${formatAnswer(message.versions)}.`,
