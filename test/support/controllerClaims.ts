@@ -7,6 +7,8 @@ import { type Micros, millis, seconds } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import type { ClusterState } from "../../src/model/cluster/state.ts";
 import { isDisconnected } from "../../src/model/network/network.ts";
+import { monitorOf } from "../../src/model/observers/monitor.ts";
+import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
 import { silenceTimeoutOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
@@ -78,7 +80,14 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
       (_, [, who]) =>
         state.clients.flatMap(({ id }) => (isCut(id, assignment.leader) ? [] : nameOf(id))).join(" and ") === who,
     ],
-    ["are at risk", () => isCut(assignment.leader, CONTROLLER) || group?.election !== undefined],
+    [
+      "(\\d+) acknowledged writes are at risk",
+      (_, [, count]) => computeLosses(state, monitorOf(state)).pending.length === Number(count),
+    ],
+    [
+      "(?<!acknowledged writes )are at risk",
+      () => isCut(assignment.leader, CONTROLLER) || group?.election !== undefined,
+    ],
     [
       `has stopped waiting for ${NAMES}`,
       (ids) => state.replicas.some((one) => ids.every((id) => one.status.dropped?.includes(id))),

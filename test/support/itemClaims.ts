@@ -98,6 +98,14 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     [...deletes].every((sent) =>
       acknowledged.some((one) => one.requestId === sent && compareVersions(one.version, version) < 0),
     );
+  const writeSentAt = new Map<number, number>();
+  /** Without a leader, overlapping writes may take effect in either order, whatever their timestamps. */
+  const supersedes = (write: (typeof acknowledged)[number], version: Version) => {
+    if (compareVersions(write.version, version) <= 0) return false;
+    if (version.stamp === undefined) return true;
+    const sentAt = assertDefined(writeSentAt.get(write.requestId), "the write's request");
+    return acknowledged.some((one) => compareVersions(one.version, version) === 0 && one.at < sentAt);
+  };
   /** The caption that is being checked. */
   let whole = "";
   addObserver(state, {
@@ -121,6 +129,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       for (const { to, message } of last.sent) {
         if (message.kind === "readRequest") readTargets.add(to);
         if (message.kind === "readRequest" && !asked.has(message.requestId)) asked.set(message.requestId, at);
+        if (message.kind === "writeRequest") writeSentAt.set(message.requestId, at);
         if (message.kind === "writeRequest" && isOwn(message) && message.operation.kind === "delete")
           deletes.add(message.requestId);
       }
@@ -133,7 +142,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       const isStale =
         item === undefined
           ? (deletes.size === 0 && initial.length > 0) || earlier.some(({ version }) => outlivesDeletes(version))
-          : earlier.some(({ version }) => compareVersions(version, item.version) > 0);
+          : earlier.some((write) => supersedes(write, item.version));
       const { requestId } = reply;
       answers.push({
         client: actor,
