@@ -114,6 +114,13 @@ export function narrateDegradedCluster(
     const homeId = state.clients.find(({ clientId }) => clientId === firstBlocked.clientId)?.homeReplica;
     const isOnlyHomeUnavailable =
       unavailableReplicas.length === 1 && blockedClients.length === 1 && homeId === first?.replicaId;
+    // With stand-ins, the isolated side can be the only one that writes. It then misses no write to wait for.
+    const isOnlyWriter =
+      isIsolated &&
+      availabilities.every(
+        ({ canWrite, bestCoordinator }) =>
+          !canWrite || isolated.some(({ replicaId }) => replicaId === bestCoordinator?.replicaId),
+      );
     return {
       explainedFailures: "someFailures",
       headline: pickFittingHeadline(
@@ -125,7 +132,7 @@ export function narrateDegradedCluster(
       ),
       reason: explainWriteFailure(context, firstBlocked),
       ...(suggestSloppyQuorum(context, availabilities) ??
-        recoverySuggestion ??
+        (isOnlyWriter ? undefined : recoverySuggestion) ??
         suggestFix(health, (healthAfter) =>
           assessClientAvailability(healthAfter, healthAfter.rules).every(({ canWrite }) => canWrite),
         )),
