@@ -7,6 +7,7 @@ import { formatCount, formatList } from "../../store/format.ts";
 import { type ModeFacts, rankOtherModes, selectComparedModes } from "../../store/writes/modeResults.ts";
 import { describeFailures, formatOutcomes, listWriteOutcomes } from "../requests/counterText.ts";
 import type { StoryContext } from "../storyContext.ts";
+import { MAX_REASON_CHARS } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 
 /** For example "Quorum mode lost nothing, with 12 writes unknown." */
@@ -19,18 +20,16 @@ function summarizeMode(result: ModeResult): string {
   return `${name} lost ${lost === 0 ? "nothing" : plural(lost, "write")}${outcome === undefined ? "" : `, with ${outcome}`}.`;
 }
 
-/** A story's reason has room for this many modes. */
-const MAX_MODES_IN_REASON = 2;
-
 /** The current mode's result as a headline, with the other modes' results below it. Undefined without a comparison. */
 export function compareModes(facts: ModeFacts): Pick<Story, "headline" | "reason"> | undefined {
   const modes = selectComparedModes(facts);
   const current = modes.at(-1);
   if (current === undefined) return undefined;
-  const otherModes = rankOtherModes(modes);
+  const summaries = rankOtherModes(modes).map(summarizeMode);
+  const firstTwo = summaries.slice(0, 2).join(" ");
   return {
     headline: summarizeMode(current),
-    reason: otherModes.slice(0, MAX_MODES_IN_REASON).map(summarizeMode).join(" "),
+    reason: firstTwo.length <= MAX_REASON_CHARS ? firstTwo : (summaries[0] ?? ""),
   };
 }
 
