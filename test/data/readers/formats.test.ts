@@ -90,7 +90,10 @@ function withIds(rows: fc.Arbitrary<number[][]>, id: fc.Arbitrary<string>, texts
   return rows.chain((made) =>
     fc.record({
       rows: fc.constant(made),
-      ids: fc.uniqueArray(id, { minLength: made.length, maxLength: made.length }),
+      // A column with nothing but blanks is empty, and so holds no ids.
+      ids: fc
+        .uniqueArray(id, { minLength: made.length, maxLength: made.length })
+        .filter((ids) => ids.some((one) => one.trim() !== "")),
       texts: fc.array(texts, { minLength: made.length, maxLength: made.length }),
     }),
   );
@@ -122,6 +125,11 @@ describe("a vector file", () => {
       const content = { rows: texts.map((_text, row) => [0.5, row]), ids: texts.map((_text, row) => `a${row}`), texts };
       expectRows(await tableOf(make(content)), content);
     }
+  });
+
+  it("has row numbers for ids where all its ids are blank", async () => {
+    const rows = [[0.5, 1]];
+    expectRows(await tableOf(jsonLines({ rows, ids: ["\t"] })), { rows });
   });
 
   it.each(textFormats)("has row numbers for ids where it has none: %s", async (_, make) => {
