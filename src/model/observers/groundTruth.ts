@@ -31,7 +31,10 @@ export interface ItemTruth {
 export interface GroundTruth extends OrphanTracking {
   /** The last committed membership. */
   members: Members;
-  /** The slots of the replicas whose disks count: those members, and any other replica that has been elected since. */
+  /**
+   * The slots of the replicas whose disks count: those members, and any other replica that has been elected since.
+   * Without a leader, every replica counts until it has left.
+   */
   slots: readonly number[];
   /** If true, a write that a majority has overwritten can never return. */
   readonly electsLeader: boolean;

@@ -23,6 +23,7 @@ import { randomControllerScenario } from "../../support/controllerFuzzer.ts";
 import { randomScenario } from "../../support/everyAction.ts";
 import { randomRestoreScenario } from "../../support/outageScenarios.ts";
 import { WatchedScenario } from "../../support/watchedScenario.ts";
+import { EARLIER_WRITE_OUTLASTS } from "../report/regressionScenarios.ts";
 
 /** A figure's name, its value in the frame, and its recounted value. */
 type Figure = readonly [name: string, shown: unknown, recounted: unknown];
@@ -166,4 +167,13 @@ describe.each([
     expect(deliveredEvents.map(({ sequence }) => sequence)).toEqual(scenario.events.map(({ sequence }) => sequence));
     expect(requests.length).toBeGreaterThan(100);
   });
+});
+
+it("lists a leaderless write that is lost after its item's latest write", () => {
+  const actions = [...EARLIER_WRITE_OUTLASTS.actions, { at: "3002ms", do: "wipe", replica: "r3" }];
+  const scenario = new WatchedScenario({ ...EARLIER_WRITE_OUTLASTS, actions });
+  const recorder = new WriteRecorder(scenario.cluster, 0);
+  const lastFrame = [...scenario.playFrames(seconds(1))].at(-1);
+  expect(lastFrame?.counters.acknowledgedWritesLost).toBe(2);
+  expect(recorder.listLost().map(({ cause }) => cause)).toEqual(["diskLost", "diskLost"]);
 });

@@ -19,6 +19,7 @@ import { addUpExposure, type Interval, ReferenceShard } from "./referenceExposur
 import { ReferenceLosses } from "./referenceLosses.ts";
 import {
   DOOMED_IN_SNAPSHOT,
+  EARLIER_WRITE_OUTLASTS,
   LAST_COPY_IN_FLIGHT,
   OLD_MEMBERS_ELECT_AGAIN,
   PARTITION_ENDS_WHILE_IDLE,
@@ -137,24 +138,9 @@ it("reports the reference's lost writes that were acknowledged after their timeo
   expect(modes.size).toBe(2);
 });
 
-it.each([
-  ["is wiped", [{ at: "3002ms", do: "wipe", replica: "r3" }]],
-  ["leaves the cluster", [{ at: "3002ms", do: "removeReplica", replica: "r3" }]],
-])("counts a leaderless item's earlier writes when the last replica that has them %s", (_, actions) => {
-  const { report, shards } = runWithReferences({
-    format: "replicascope-scenario",
-    version: 1,
-    cluster: { mode: "leaderless" },
-    workload: { clients: 1 },
-    actions: [
-      { at: "1s", do: "write", id: "p-001", draft: 1 },
-      { at: "2s", do: "crash", replica: "r3" },
-      { at: "2100ms", do: "write", id: "p-001", draft: 2 },
-      ...["r1", "r2"].map((replica, index) => ({ at: `${3_000 + index}ms`, do: "wipe", replica })),
-      ...actions,
-    ],
-    until: "15s",
-  });
+it.each(["wipe", "removeReplica"])("counts a leaderless item's earlier write when its last copy goes: %s", (action) => {
+  const actions = [...EARLIER_WRITE_OUTLASTS.actions, { at: "3002ms", do: action, replica: "r3" }];
+  const { report, shards } = runWithReferences({ ...EARLIER_WRITE_OUTLASTS, actions });
   expect([report.writes.lost, shards[0]?.losses.sample()]).toEqual([2, 2]);
 });
 

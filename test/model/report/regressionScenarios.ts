@@ -66,6 +66,22 @@ export const OLD_MEMBERS_ELECT_AGAIN = {
   ],
 };
 
+/** The second of two leaderless writes is lost with r2's disk. The first is then left only on r3, which is down. */
+export const EARLIER_WRITE_OUTLASTS = {
+  format: "replicascope-scenario",
+  version: 1,
+  cluster: { mode: "leaderless" },
+  workload: { clients: 1 },
+  until: "15s",
+  actions: [
+    { at: "1s", do: "write", id: "p-001", draft: 1 },
+    { at: "2s", do: "crash", replica: "r3" },
+    { at: "2100ms", do: "write", id: "p-001", draft: 2 },
+    { at: "3000ms", do: "wipe", replica: "r1" },
+    { at: "3001ms", do: "wipe", replica: "r2" },
+  ],
+};
+
 /** One of two overlapping partitions ends while a shard is idle. */
 export const PARTITION_ENDS_WHILE_IDLE = {
   format: "replicascope-scenario",

@@ -315,11 +315,14 @@ export function markLostWrites(
   return lostWrites;
 }
 
-/** True if an item's latest write is lost. That excludes a delete, after which the item is meant to be absent. */
+/**
+ * True if an item's latest write is lost, unless the item is meant to be absent: that write is a delete, or is older
+ * than a delete whose tombstone has expired.
+ */
 export function hasLostLatestWrite({ writes }: LeaderlessTruth, id: string): boolean {
   const itemWrites = writes.get(id) ?? [];
-  const isLost = itemWrites.some(({ acknowledged, item }) => acknowledged?.isLost && item !== undefined);
-  return isLost && !itemWrites.some(({ isForgotten }) => isForgotten);
+  const lostIndex = itemWrites.findLastIndex(({ acknowledged, item }) => acknowledged?.isLost && item !== undefined);
+  return lostIndex > itemWrites.findLastIndex(({ isForgotten }) => isForgotten);
 }
 
 /**

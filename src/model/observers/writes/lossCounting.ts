@@ -66,11 +66,12 @@ export function countLeaderlessLosses(
   const { leaderless } = monitor.truth;
   if (leaderless === undefined) return;
   const remaining = withoutDepartedReplicas(cluster);
-  for (const id of ids ?? itemsWritten(leaderless)) {
-    recordLostWrites(monitor, cluster, at, markLostWrites(leaderless, remaining, id));
-    // An item's earlier writes can outlast its latest write on another disk, and are lost only when that copy goes too.
+  const changedIds = ids ?? itemsWritten(leaderless);
+  for (const id of changedIds) recordLostWrites(monitor, cluster, at, markLostWrites(leaderless, remaining, id));
+  // An item's earlier writes can outlast its latest write on another disk, and are lost only when that copy goes too.
+  // They have no event, so they come last: the recorders attribute every new loss to the event that they see next.
+  for (const id of changedIds)
     if (hasLostLatestWrite(leaderless, id)) countLosses(monitor, markLostPredecessors(leaderless, remaining, id));
-  }
 }
 
 export function countLosses(monitor: LossCounter, lostWrites: WriteTally): void {

@@ -117,14 +117,15 @@ export class WriteRecorder {
     this.#tracedLosses = lostWrites;
     const keptWrites = [...this.#acknowledged.values()].filter(({ loss }) => loss === undefined);
     if (truth.leaderless !== undefined) {
-      if (reportedWrite === undefined) return;
-      // The writes that overlap the newest one are reported one by one.
-      const newest = truth.leaderless.writes.get(reportedWrite.write.item) ?? [];
-      const olderWrites = keptWrites
-        .filter(({ write }) => write.item === reportedWrite.write.item)
-        .filter(({ version }) => newest.every((otherWrite) => compareVersions(otherWrite.version, version) !== 0));
+      const { writes, supersededWrites } = truth.leaderless;
+      const olderWrites = keptWrites.filter(({ write: { item }, version }) => {
+        const isSame = (other: { readonly version: Version }): boolean => compareVersions(other.version, version) === 0;
+        // An earlier write can also be lost after the newest one. The writes that overlap the newest have their own events.
+        if (reportedWrite === undefined) return supersededWrites.get(item)?.find(isSame)?.isLost;
+        return item === reportedWrite.write.item && !writes.get(item)?.some(isSame);
+      });
       for (const acknowledgement of olderWrites.sort((a, b) => b.sentAt - a.sentAt).slice(0, count))
-        acknowledgement.loss = reportedWrite.loss;
+        acknowledgement.loss = reportedWrite?.loss ?? { moment: undefined, isOverwritten: false };
       return;
     }
     const replicas = this.#state.replicas.filter(({ id }) => truth.slots.includes(slotOf(id)));
