@@ -70,7 +70,7 @@ export function findWriteMissedBy(
 }
 
 /** Suggests searching on an isolated replica if it has missed a write, and otherwise healing the partition. */
-function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): StorySuggestion {
+function suggestForIsolated(context: StoryContext, replica: ReplicaSummary, canOthersWrite = true): StorySuggestion {
   const { replicaId } = replica;
   const replicaName = nameOf(replicaId);
   const missedWrite = findWriteMissedBy(context, replica);
@@ -79,9 +79,11 @@ function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): Sto
   // After a long rewind, the feed no longer has the clients' events, so waiting would not reveal a write.
   const isFeedTrimmed =
     context.state.droppedEventCount > 0 && context.history.events.every(({ source }) => source !== "client");
-  const canMissWrite = findUnreachableReplicas(context.health, replica).some((candidate) =>
-    isReachableByClient(context.health, candidate),
-  );
+  const canMissWrite =
+    canOthersWrite &&
+    findUnreachableReplicas(context.health, replica).some((candidate) =>
+      isReachableByClient(context.health, candidate),
+    );
   if (missedWrite === undefined && canMissWrite && !isFeedTrimmed && context.run.workload.writesPerSecond > 0) {
     return suggestWaitingForWrite(context, question, WAIT_FOR_WRITE_NOTE);
   }
@@ -92,12 +94,17 @@ function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): Sto
 }
 
 /** Suggests a next step for a replica that is down, isolated or paused. */
-export function suggestRecovery(context: StoryContext, replica: ReplicaSummary, isIsolated: boolean): StorySuggestion {
+export function suggestRecovery(
+  context: StoryContext,
+  replica: ReplicaSummary,
+  isIsolated: boolean,
+  canOthersWrite = true,
+): StorySuggestion {
   const { replicaId: subjectId, alive } = replica;
   const replicaName = nameOf(subjectId);
   if (!alive) return { subjectId, question: `What has ${replicaName} missed?`, button: createRestartButton(subjectId) };
   return isIsolated
-    ? { subjectId, ...suggestForIsolated(context, replica) }
+    ? { subjectId, ...suggestForIsolated(context, replica, canOthersWrite) }
     : {
         subjectId,
         question: `What has ${replicaName} missed?`,

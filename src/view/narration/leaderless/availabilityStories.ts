@@ -108,19 +108,18 @@ export function narrateDegradedCluster(
       [isolated, describeSeparation(health, isolated)],
     ),
   );
-  const recoverySuggestion = first && suggestRecovery(context, first, isIsolated);
+  // With stand-ins, the isolated side can be the only one that writes.
+  const side = first === undefined ? [] : findReachableReplicas(health, first);
+  const canOthersWrite = availabilities.some(
+    ({ canWrite, bestCoordinator }) =>
+      canWrite && side.every(({ replicaId }) => replicaId !== bestCoordinator?.replicaId),
+  );
+  const recoverySuggestion = first && suggestRecovery(context, first, isIsolated, canOthersWrite);
   if (firstBlocked !== undefined) {
     const clientNames = formatClientsByReplica(blockedClients, state.clients);
     const homeId = state.clients.find(({ clientId }) => clientId === firstBlocked.clientId)?.homeReplica;
     const isOnlyHomeUnavailable =
       unavailableReplicas.length === 1 && blockedClients.length === 1 && homeId === first?.replicaId;
-    // With stand-ins, the isolated side can be the only one that writes. It then misses no write to wait for.
-    const isOnlyWriter =
-      isIsolated &&
-      availabilities.every(
-        ({ canWrite, bestCoordinator }) =>
-          !canWrite || isolated.some(({ replicaId }) => replicaId === bestCoordinator?.replicaId),
-      );
     return {
       explainedFailures: "someFailures",
       headline: pickFittingHeadline(
@@ -132,7 +131,7 @@ export function narrateDegradedCluster(
       ),
       reason: explainWriteFailure(context, firstBlocked),
       ...(suggestSloppyQuorum(context, availabilities) ??
-        (isOnlyWriter ? undefined : recoverySuggestion) ??
+        recoverySuggestion ??
         suggestFix(health, (healthAfter) =>
           assessClientAvailability(healthAfter, healthAfter.rules).every(({ canWrite }) => canWrite),
         )),
