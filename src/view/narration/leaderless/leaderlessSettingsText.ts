@@ -56,14 +56,19 @@ function describeEachSetting(settings: LeaderlessConfig): Readonly<Record<string
 const TURNED_OFF_TEXT: Readonly<Record<string, string>> = {
   sloppyQuorum: "stand-ins no longer count towards W and R",
   repairDelay: "anti-entropy no longer skips recent writes",
+  hintInterval: "hints no longer wait for a round",
+  forwardSearchesFor: "searches are no longer forwarded",
+  declareDownAfter: "a silent replica no longer counts as down",
+  rotatingClients: "clients no longer rotate over the replicas",
 };
 
 /** With `previous`, names only what has changed. */
 export function describeLeaderlessSettings(settings: LeaderlessConfig, previous = settings): string {
   const clauses = describeEachSetting(settings);
   const [before, after] = [new Map(Object.entries(previous)), new Map(Object.entries(settings))];
+  // An absent setting is off, like one that is false or zero.
   const changes = Object.keys({ ...previous, ...settings })
-    .filter((name) => before.get(name) !== after.get(name))
+    .filter((name) => (before.get(name) || false) !== (after.get(name) || false))
     .map((name) => clauses[name] || (!after.get(name) && TURNED_OFF_TEXT[name]) || `“${name}” has a new value`);
   const phrases = changes.length > 0 ? changes : Object.values(clauses).flatMap((clause) => clause || []);
   return formatList([...new Set(phrases)]);

@@ -26,6 +26,7 @@ it.each([
     { readRepair: "blocking", conflictRule: "siblings" },
     "From now on, both versions are kept and reads wait for read repair",
   ],
+  [{ bootstrap: false, readRepair: "blocking" }, "From now on, reads wait for read repair"],
   [{ antiEntropy: true, antiEntropyInterval: "2s" }, "From now on, anti-entropy runs every 2 s"],
   [
     { maxHints: 5, sloppyQuorum: false },
