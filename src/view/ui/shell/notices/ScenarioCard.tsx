@@ -1,11 +1,13 @@
 /** A card with the loaded scenario's title, which expands to show its description. */
 import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { useState } from "react";
-import { listSourceNotes } from "../../../../data/figures/figures.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
+import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+
+const ScenarioDescription = lazyComponent("The description", () => import("./ScenarioDescription.tsx"));
 
 /** Renders nothing if no scenario is loaded or the user has hidden the card. */
 export function ScenarioCard() {
@@ -40,11 +42,7 @@ export function ScenarioCard() {
           // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
           tabIndex={0}
         >
-          {[scenario.about, ...listSourceNotes(scenario.name)].map((paragraph) => (
-            <p key={paragraph} className="pad-x-1 pad-y-1">
-              {paragraph}
-            </p>
-          ))}
+          <ScenarioDescription name={scenario.name} about={scenario.about} />
         </section>
       ) : null}
     </aside>
