@@ -9,6 +9,7 @@ import type { ClusterState } from "../../src/model/cluster/state.ts";
 import { isDisconnected } from "../../src/model/network/network.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
+import { listStrandedWrites } from "../../src/model/observers/writes/strandedWrites.ts";
 import { silenceTimeoutOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
@@ -40,6 +41,12 @@ function findFalseClaims(story: Story, claims: readonly Claim[]): readonly strin
     const match = new RegExp(pattern).exec(text);
     return match === null || holds(parseNames(match[0]), match) ? [] : [`“${match[0]}” in: ${text}`];
   });
+}
+
+function countWritesAtRisk(state: ClusterState): number {
+  const monitor = monitorOf(state);
+  const losses = computeLosses(state, monitor);
+  return losses.pending.length + listStrandedWrites(state, monitor.truth, losses).length;
 }
 
 /** Checks the wording, the buttons and every statement about the present. */
@@ -81,8 +88,8 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
         state.clients.flatMap(({ id }) => (isCut(id, assignment.leader) ? [] : nameOf(id))).join(" and ") === who,
     ],
     [
-      "(\\d+) acknowledged writes are at risk",
-      (_, [, count]) => computeLosses(state, monitorOf(state)).pending.length === Number(count),
+      "([\\d,]+) acknowledged writes are at risk",
+      (_, [, count = ""]) => countWritesAtRisk(state) === Number(count.replaceAll(",", "")),
     ],
     [
       "(?<!acknowledged writes )are at risk",

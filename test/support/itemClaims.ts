@@ -104,7 +104,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     if (compareVersions(write.version, version) <= 0) return false;
     if (version.stamp === undefined) return true;
     const sentAt = assertDefined(writeSentAt.get(write.requestId), "the write's request");
-    return acknowledged.some((one) => compareVersions(one.version, version) === 0 && one.at < sentAt);
+    return acknowledged.some((earlier) => compareVersions(earlier.version, version) === 0 && earlier.at < sentAt);
   };
   /** The caption that is being checked. */
   let whole = "";

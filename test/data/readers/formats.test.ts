@@ -93,7 +93,7 @@ function withIds(rows: fc.Arbitrary<number[][]>, id: fc.Arbitrary<string>, texts
       // A column with nothing but blanks is empty, and so holds no ids.
       ids: fc
         .uniqueArray(id, { minLength: made.length, maxLength: made.length })
-        .filter((ids) => ids.some((one) => one.trim() !== "")),
+        .filter((ids) => ids.some((text) => text.trim() !== "")),
       texts: fc.array(texts, { minLength: made.length, maxLength: made.length }),
     }),
   );
