@@ -55,6 +55,17 @@ describe("a followed item", () => {
     expect(walk.item.copies).not.toEqual(before);
   });
 
+  it("reports a write as replaced by a version that is known only from a snapshot", async () => {
+    const walk = await startWalk(QUORUM);
+    await walk.write(1, 1_000);
+    // The other traffic begins when the trace is dormant.
+    await walk.wait(100_000);
+    await walk.give({ kind: "setRates", rates: { writesPerSecond: 30, readsPerSecond: 0, searchesPerSecond: 0 } });
+    // By then the log has been compacted, and the product has been written again.
+    await walk.wait(380_000);
+    expect(walk.item.operations[0]).toMatchObject({ fate: "replaced", wasConcurrent: false });
+  });
+
   it("does not step past a lesson's hold", async () => {
     const walk = await startWalk(QUORUM);
     await walk.write(1, 10);

@@ -10,11 +10,19 @@ import type { ClientRecord } from "../../cluster/world.ts";
 import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { ClientEvent } from "../../protocol/events/events.ts";
 import { type ItemRead, type ItemStep, isReadRepair, type SentWrite } from "../../protocol/following/followedItem.ts";
-import { partsOfRequest, requestIdOf } from "../../protocol/replication/log.ts";
+import { requestIdOf } from "../../protocol/replication/log.ts";
 import { monitorOf } from "../monitor.ts";
 import { isStaleRead, latestAcknowledged } from "../search/staleAnswers.ts";
 import type { ItemTrace, OperationTrace } from "./itemTrace.ts";
-import { findNewest, isAt, isOlderThan, resolveRequest, toVersions, type VersionRecord } from "./versionRecords.ts";
+import {
+  findNewest,
+  isAt,
+  isOlderThan,
+  isWrittenBy,
+  resolveRequest,
+  toVersions,
+  type VersionRecord,
+} from "./versionRecords.ts";
 
 /** How many finished operations are kept. Background operations are counted separately, so they displace no others. */
 const MAX_USER_OPERATIONS = 30;
@@ -39,10 +47,6 @@ function addOperation({ operations }: ItemTrace, added: OperationTrace): Operati
     operations.delete(operation.requestId);
   operations.set(requestId, added);
   return added;
-}
-
-function isWrittenBy(clientId: ClientId, { requestId }: VersionRecord): boolean {
-  return requestId > 0 && partsOfRequest(requestId).client === clientId;
 }
 
 function beginOperation(
