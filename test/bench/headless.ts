@@ -93,7 +93,7 @@ export async function benchmarkHeadless(): Promise<readonly BenchmarkResult[]> {
   const probe = { what: "continuous probe on over off, 5 replicas, 1 write/s", unit: "times the time", target: "" };
   const modes = { what: "leaderless over quorum, 5 replicas", unit: "times the time", target: "<= 2" };
   return [
-    await of(5, 4_000, ">= 5,400 at 610, Intel Xeon"),
+    await of(5, 4_000, ""),
     await of(9, 2_000, ""),
     await of(25, 400, ">= 200"),
     await measureRepeatedly(verdicts, RUNS, () =>

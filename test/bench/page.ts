@@ -181,7 +181,8 @@ async function playWithDiagram(page: Page, address: string, speed: number): Prom
   await page.route("**/busy.json", (route) => route.fulfill({ json: { ...BUSY_SCENARIO, view: { at: "3s", speed } } }));
   await page.goto(`${toFullUiUrl(address)}&scenario=busy.json&view=spacetime`);
   await page.getByRole("button", { name: /^View: Message/ }).waitFor();
-  await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
+  // The diagram has a second button of this name.
+  await page.getByRole("button", { name: "Pause", exact: true }).first().waitFor();
   await page.waitForTimeout(3_000);
 }
 
