@@ -53,13 +53,20 @@ async function sendAndRecord(
     .map((input) => replicaLimitError(frames.latest?.replicas ?? [], input))
     .find(Boolean);
   if (limitError !== undefined) return { isAccepted: false, problem: { field: "replicaId", message: limitError } };
-  const { inputs: before, at: now } = await session.inputs();
   const puzzle = state.scenario?.puzzle;
-  const moves = [routed, ...others].map((move) => ({ at: now, ...move }));
-  const foul =
-    puzzle && (await import("../../model/protocol/lessons/puzzleMoves.ts")).validateNextMove(before, moves, puzzle);
-  if (foul !== undefined) return { isAccepted: false, problem: { field: "kind", message: foul } };
-  const outcome = await session.command(routed.command, routed.shard);
+  if (puzzle !== undefined) {
+    const { inputs, at: now } = await session.inputs();
+    const { validateNextMove } = await import("../../model/protocol/lessons/puzzleMoves.ts");
+    const moves = [routed, ...others].map((move) => ({ at: now, ...move }));
+    const foul = validateNextMove(inputs, moves, puzzle);
+    if (foul !== undefined) return { isAccepted: false, problem: { field: "kind", message: foul } };
+  }
+  // The session answers in order. Waiting between the calls would let the user's next action read inputs that lack
+  // this command.
+  const [{ inputs: before }, outcome] = await Promise.all([
+    session.inputs(),
+    session.command(routed.command, routed.shard),
+  ]);
   if (!outcome.isAccepted) return outcome;
   const { at } = outcome;
   // A slightly stale frame is good enough, but a later one is not: a playing run advances during the other commands.
