@@ -254,11 +254,11 @@ class WorkerSession implements PageSession {
     return this.#callIfAlive((simulation) => simulation.session.stepBack());
   }
 
-  async seekStep(direction: StepDirection, scope: StepScope): Promise<SeekResult> {
-    this.#isPlaying = false;
+  async seekStep(direction: StepDirection, scope: StepScope, onlyIfPaused = false): Promise<SeekResult> {
+    if (!onlyIfPaused) this.#isPlaying = false;
     return this.#isBroken()
       ? "given up"
-      : await this.#call((simulation) => simulation.session.seekStep(direction, scope));
+      : await this.#call((simulation) => simulation.session.seekStep(direction, scope, onlyIfPaused));
   }
 
   runTo(at: Micros): Promise<void> {

@@ -201,10 +201,10 @@ export class HostedSession implements ControllableSession {
     if (run.totalEvents > 0) await this.seek({ totalEvents: totalEvents(run.totalEvents - 1) });
   }
 
-  async seekStep(direction: StepDirection, scope: StepScope): Promise<SeekResult> {
+  async seekStep(direction: StepDirection, scope: StepScope, onlyIfPaused = false): Promise<SeekResult> {
     this.#endPreview();
     const seeks = this.#seeks;
-    const [stepper] = await Promise.all([this.#loadStepper(), this.pause()]);
+    const [stepper] = await Promise.all([this.#loadStepper(), onlyIfPaused ? undefined : this.pause()]);
     const start = await this.#queue.enqueue(async () => ({
       shown: this.#captureMoment(),
       position: capturePosition(this.#player.requireRun().run),

@@ -1,14 +1,74 @@
-import { expect, it, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
+import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId } from "../../../src/base/ids.ts";
 import { sendItemRequest } from "../../../src/view/controllers/following/itemRequests.ts";
-import { createHeadlessPage } from "../../support/headlessPage.ts";
+import { undoRun } from "../../../src/view/controllers/runLifecycle.ts";
+import { tryCommand } from "../../../src/view/controllers/tryCommand.ts";
+import { replayWithSetting } from "../../../src/view/ui/shell/panels/settings/replayWithSetting.ts";
+import { timeOutEntry } from "../../../src/view/ui/views/cluster/stage/timeOutEntry.ts";
+import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
 
-it("sends a quick second request only after the first one's step, during which it would be refused", async () => {
+async function createWritingPage() {
   const page = await createHeadlessPage();
   page.store.getState().chooseItem("p-001");
   page.store.getState().openPanel("write");
+  return page;
+}
+
+const read = (page: HeadlessPage, client: number) =>
+  sendItemRequest(page, { kind: "read", client: clientId(client), id: "p-001" });
+
+it("sends a quick second request only after the first one's step, during which it would be refused", async () => {
+  const page = await createWritingPage();
   const [command, seekStep] = [vi.spyOn(page.session, "command"), vi.spyOn(page.session, "seekStep")];
-  const read = (client: number) => sendItemRequest(page, { kind: "read", client: clientId(client), id: "p-001" });
-  expect(await Promise.all([read(1), read(2)])).toEqual([true, true]);
+  expect(await Promise.all([read(page, 1), read(page, 2)])).toEqual([true, true]);
   expect(command.mock.invocationCallOrder[1]).toBeGreaterThan(seekStep.mock.invocationCallOrder[0] ?? Infinity);
+});
+
+describe("a command whose answer has not arrived yet", () => {
+  const turnOff = (page: HeadlessPage, rule: "checksum" | "persistLog") =>
+    tryCommand(page, { kind: "setRule", rule, on: false });
+  const listCommands = async ({ session }: HeadlessPage) =>
+    (await session.inputs()).inputs.commands.map(({ command }) => command);
+
+  it("is part of the run that a setting replays", async () => {
+    const page = await createHeadlessPage();
+    await Promise.all([
+      turnOff(page, "checksum"),
+      replayWithSetting(page, { entriesPerMessage: 1 }, "one entry per message"),
+    ]);
+    expect((await page.session.inputs()).inputs.config.cluster.entriesPerMessage).toBe(1);
+    expect(await listCommands(page)).toMatchObject([{ rule: "checksum" }]);
+  });
+
+  it("stays when the next command is undone", async () => {
+    const page = await createHeadlessPage();
+    await Promise.all([turnOff(page, "checksum"), turnOff(page, "persistLog")]);
+    await undoRun(page);
+    expect(await listCommands(page)).toMatchObject([{ rule: "checksum" }]);
+  });
+});
+
+describe("Play", () => {
+  async function timeOutFollower(page: HeadlessPage) {
+    await vi.waitFor(() => expect(page.store.getState().replicas).toHaveLength(3));
+    const state = page.store.getState();
+    const follower = assertDefined(
+      state.replicas.find(({ role }) => role === "follower"),
+      "a follower",
+    );
+    await timeOutEntry(follower, state).perform?.(page);
+  }
+
+  it.each([
+    ["a timeout", timeOutFollower],
+    ["a request", (page: HeadlessPage) => read(page, 1)],
+  ])("is not overruled by the step that shows %s", async (_, act) => {
+    const page = await createWritingPage();
+    const command = page.session.command.bind(page.session);
+    page.session.command = async (...args) => (await Promise.all([command(...args), page.session.play()]))[0];
+    await act(page);
+    expect((await page.session.inputs()).inputs.commands).toHaveLength(1);
+    expect((await page.session.pull()).isPlaying).toBe(true);
+  });
 });

@@ -61,7 +61,7 @@ async function sendAndStep(
     return false;
   }
   if (command.kind === "write") services.store.getState().chooseItem(command.draft.id);
-  await takeStep(services, "next", "item");
+  await takeStep(services, "next", "item", { onlyIfPaused: true });
   return true;
 }
 

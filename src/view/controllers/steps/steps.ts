@@ -28,11 +28,15 @@ function selectScope(state: ViewState, subject: StepSubject): StepScope | undefi
   return { shard: getShownShard(state), messageId: inspected?.kind === "message" ? inspected.messageId : undefined };
 }
 
-/** Pauses the run at the next or previous step. Without one, the playhead stays. */
+/**
+ * Pauses the run at the next or previous step. Without one, the playhead stays. A step that the user did not ask for
+ * sets `onlyIfPaused`, because they may have pressed Play since the last frame.
+ */
 export async function takeStep(
   services: AppServices,
   direction: StepDirection,
   subject: StepSubject = "cluster",
+  { onlyIfPaused = false }: { readonly onlyIfPaused?: boolean } = {},
 ): Promise<void> {
   const { store, session } = services;
   const scope = selectScope(store.getState(), subject);
@@ -43,7 +47,8 @@ export async function takeStep(
   const countAtStart = interruptions;
   const step = async (): Promise<void> => {
     waitingSteps -= 1;
-    if (countAtStart === interruptions && (await session.seekStep(direction, scope)) === "given up") interruptions += 1;
+    if (countAtStart !== interruptions) return;
+    if ((await session.seekStep(direction, scope, onlyIfPaused)) === "given up") interruptions += 1;
   };
   waitingSteps += 1;
   await notifyOnError(services, () => steps.enqueue(step));

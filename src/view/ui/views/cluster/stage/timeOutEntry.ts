@@ -26,7 +26,7 @@ export function timeOutEntry(replica: ReplicaSummary, state: ViewState): MenuEnt
       const isAccepted = await dispatchCommand(services, { kind: "timeOut", replicaId: replica.replicaId });
       // The timer fires in a later event of this instant, which a paused run would not show.
       if (isAccepted && !getLatestState(services).isPlaying)
-        await takeStep(services, "next", { commandTarget: replica.replicaId });
+        await takeStep(services, "next", { commandTarget: replica.replicaId }, { onlyIfPaused: true });
     },
     unavailableReason: selectUnsupportedReason(state, "timeOut") ?? explainBlockedTimer(replica),
   };
