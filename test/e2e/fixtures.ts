@@ -7,6 +7,8 @@ import { isBlank, openPaused, play, resetToDefaultRun } from "./appDriver.ts";
 
 export { expect };
 
+const CALL_DELAY_MS = Number(process.env.REPLICASCOPE_CALL_DELAY_MS ?? 0);
+
 interface ErrorWatcher {
   readonly mishaps: string[];
   /** Starts recording the errors on `page` in `mishaps`. */
@@ -135,6 +137,23 @@ export async function prepareBrowserContext(context: BrowserContext, loadsAhead:
   await context.addInitScript(holdNotices, NOTICE_DURATION_MS);
   await context.addInitScript(throttleAnimationFrames);
   if (!loadsAhead) await context.addInitScript(disableIdleCallbacks);
+  if (CALL_DELAY_MS > 0) await context.addInitScript(delayWorkerCalls, CALL_DELAY_MS);
+}
+
+/** Holds up every fourth call to a worker, and the calls behind it, as a busy machine does now and then. */
+function delayWorkerCalls(delay: number): void {
+  const queues = new WeakMap<MessagePort, Promise<void>>();
+  let calls = 0;
+  MessagePort.prototype.postMessage = new Proxy(MessagePort.prototype.postMessage, {
+    apply: (post, port, given) => {
+      // React's scheduler uses a port too.
+      if (given[0]?.type !== "APPLY") return Reflect.apply(post, port, given);
+      calls += 1;
+      const wait = calls % 4 === 0 ? new Promise((resolve) => setTimeout(resolve, delay)) : undefined;
+      const sent = Promise.all([queues.get(port), wait]).then(() => Reflect.apply(post, port, given));
+      queues.set(port, sent);
+    },
+  });
 }
 
 /** Stops notifications from expiring, because on a slow machine they could vanish before a test reads them. */

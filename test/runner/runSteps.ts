@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { isBuildUpToDate } from "../../src/build/buildIfStale.ts";
 import { parseFileResults } from "./fileResults.ts";
 import { runNpm } from "./npmProcess.ts";
+import { describePlaywrightFailures } from "./playwrightFailures.ts";
 import { outcomeOfCheck, outcomeOfTests, playwrightCounts, type StepExit, vitestCounts } from "./stepOutcome.ts";
 import { formatStepRow, type StepResult } from "./summary.ts";
 import { BUILD, type Step, type TestPlan } from "./testPlan.ts";
@@ -18,7 +19,7 @@ export interface RunContext {
 }
 
 type Environment = Readonly<Record<string, string>>;
-type StepReport = Pick<StepResult, "outcome" | "files">;
+type StepReport = Pick<StepResult, "outcome" | "files" | "failureRows">;
 
 const PROGRESS_REPORTER = fileURLToPath(new URL("progressReporter.ts", import.meta.url));
 
@@ -77,7 +78,8 @@ export async function runSteps({ suite, steps }: TestPlan, context: RunContext):
       PLAYWRIGHT_JSON_OUTPUT_FILE: reportFile,
       PLAYWRIGHT_LIST_PRINT_FAILURES_INLINE: "1",
     });
-    return { outcome: outcomeOfTests(exit, playwrightCounts(readReport(reportFile))) };
+    const report = readReport(reportFile);
+    return { outcome: outcomeOfTests(exit, playwrightCounts(report)), failureRows: describePlaywrightFailures(report) };
   }
 
   const runners = { script: runScript, vitest: runVitest, playwright: runPlaywright };

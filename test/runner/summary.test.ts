@@ -25,6 +25,14 @@ it("names the failed steps and files, and ends with the totals", () => {
   expect(quick.split("\n").at(-1)).toBe("41 passed, 2 failed");
 });
 
+it("repeats Playwright's failures before the totals", () => {
+  const outcome = { passed: 0, failed: 1, skipped: 0, remarks: [] };
+  const e2e = { name: "e2e", outcome, durationMs: 0, failureRows: ["time.e2e.ts: plays", "  Error: it is paused"] };
+  expect(formatSummary({ suite: "slow", isPartial: false }, [e2e], 0)).toContain(
+    "failed in Playwright:\n  time.e2e.ts: plays\n    Error: it is paused\n\n0 passed, 1 failed",
+  );
+});
+
 it("lists the five slowest quick files, slowest first", () => {
   expect(quick.match(/\d\.0 s {2}\S+/g)).toEqual([6, 5, 4, 3, 2].map((n) => `${n}.0 s  test/file${n}.test.ts`));
 });

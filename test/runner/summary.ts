@@ -10,6 +10,8 @@ export interface StepResult {
   readonly durationMs: number;
   /** Only Vitest's steps list their files. */
   readonly files?: readonly FileResult[];
+  /** Only Playwright's step describes its failures. */
+  readonly failureRows?: readonly string[];
 }
 
 const SLOWEST_FILES_SHOWN = 5;
@@ -49,12 +51,14 @@ export function formatSummary(
 ): string {
   const files = results.flatMap((result) => result.files ?? []);
   const failedPaths = files.filter(({ hasFailed }) => hasFailed).map(({ path }) => path);
+  const failureRows = results.flatMap((result) => result.failureRows ?? []);
   const sum = sumTestCounts(results.map(({ outcome }) => outcome));
   return [
     "",
     `=== ${isPartial ? "Part of the" : "The"} ${suite} suite, ${formatSeconds(durationMs)}`,
     ...results.map(formatStepRow),
     ...formatSection("Files that failed in Vitest:", failedPaths),
+    ...formatSection("Tests that failed in Playwright:", failureRows),
     ...(suite === "quick" && !isPartial ? formatQuickSuiteNotes(files) : []),
     "",
     ...(sum.skipped > 0 ? [`(${sum.skipped} skipped)`] : []),
