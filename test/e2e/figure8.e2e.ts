@@ -17,6 +17,7 @@ test("a committed entry is overwritten from the logs of Figure 8", async ({ page
   await page.getByRole("switch", { name: /who is down/ }).check();
   await page.getByRole("checkbox", { name: "Down" }).last().check();
   await button("Start from these logs").click();
+  await expect(page.getByRole("group", { name: "Message" })).toContainText("Started a new run from your logs.");
 
   const settings = await openSettings(page, "Safety rules");
   await settings.getByRole("switch", { name: "commit only current-term entries directly" }).click();

@@ -36,6 +36,7 @@ import { showInitialView } from "./lessons/initialView.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import { preemptRunChange, queueRunChange } from "./runChangeQueue.ts";
 import { selectDataset } from "./search/searchQueries.ts";
+import { readCurrentInputs } from "./sentCommands.ts";
 import type { AppServices } from "./services.ts";
 
 /**
@@ -89,8 +90,8 @@ interface RunRewrite extends Omit<UndoableChange, "before" | "at" | "end"> {
 type RunRewriter = (inputs: RunInputs, now: Micros) => RunRewrite | string | undefined;
 
 async function openRewrittenRun(services: AppServices, rewrite: RunRewriter): Promise<void> {
-  const { session, frames, store } = services;
-  const { inputs: before, at: now } = await session.inputs();
+  const { frames, store } = services;
+  const { inputs: before, at: now } = await readCurrentInputs(services);
   const rewritten = rewrite(before, now);
   if (rewritten === undefined) return;
   const { scenario, currentBranch, recordChange, notify } = store.getState();
@@ -121,9 +122,9 @@ export async function rewriteRun(
  * Captures the open run for undo and branches. While a violation is shown, the playhead position from before that jump
  * is used.
  */
-async function captureOpenRun({ session, store }: AppServices): Promise<SavedRun> {
-  const { shownViolation, scenario, playbackRate: rate, isPlaying } = store.getState();
-  const current = await session.inputs();
+async function captureOpenRun(services: AppServices): Promise<SavedRun> {
+  const { shownViolation, scenario, playbackRate: rate, isPlaying } = services.store.getState();
+  const current = await readCurrentInputs(services);
   // Viewing a violation does not count as pausing.
   const playback = { rate, playing: isPlaying || shownViolation?.wasPlaying === true };
   return { inputs: current.inputs, at: shownViolation?.from ?? current.at, scenario, playback };

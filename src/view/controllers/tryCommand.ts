@@ -12,6 +12,7 @@ import { replicaLimitError } from "../store/membership/membershipView.ts";
 import { type RoutedCommand, routeCommand } from "../store/shards/machineCommands.ts";
 import { startsNewBranch, type UndoableChange } from "../store/timeline/undoHistory.ts";
 import { afterPreview } from "./lessons/closePreview.ts";
+import { readCurrentInputs, sendCommand } from "./sentCommands.ts";
 import type { AppServices } from "./services.ts";
 
 interface DispatchOptions {
@@ -43,7 +44,7 @@ async function sendAndRecord(
   command: UserCommand,
   { extraCommands = [], notice, rate, name, namesMachines = false }: DispatchOptions,
 ): Promise<CommandOutcome> {
-  const { session, frames, store } = services;
+  const { frames, store } = services;
   const state = store.getState();
   const route = (input: UserCommand): RoutedCommand =>
     namesMachines ? { command: input } : routeCommand(state, input);
@@ -53,26 +54,19 @@ async function sendAndRecord(
     .map((input) => replicaLimitError(frames.latest?.replicas ?? [], input))
     .find(Boolean);
   if (limitError !== undefined) return { isAccepted: false, problem: { field: "replicaId", message: limitError } };
+  const { inputs: before, at: now } = await readCurrentInputs(services);
   const puzzle = state.scenario?.puzzle;
-  if (puzzle !== undefined) {
-    const { inputs, at: now } = await session.inputs();
-    const { validateNextMove } = await import("../../model/protocol/lessons/puzzleMoves.ts");
-    const moves = [routed, ...others].map((move) => ({ at: now, ...move }));
-    const foul = validateNextMove(inputs, moves, puzzle);
-    if (foul !== undefined) return { isAccepted: false, problem: { field: "kind", message: foul } };
-  }
-  // The session answers in order. Waiting between the calls would let the user's next action read inputs that lack
-  // this command.
-  const [{ inputs: before }, outcome] = await Promise.all([
-    session.inputs(),
-    session.command(routed.command, routed.shard),
-  ]);
+  const moves = [routed, ...others].map((move) => ({ at: now, ...move }));
+  const foul =
+    puzzle && (await import("../../model/protocol/lessons/puzzleMoves.ts")).validateNextMove(before, moves, puzzle);
+  if (foul !== undefined) return { isAccepted: false, problem: { field: "kind", message: foul } };
+  const outcome = await sendCommand(services, routed);
   if (!outcome.isAccepted) return outcome;
   const { at } = outcome;
   // A slightly stale frame is good enough, but a later one is not: a playing run advances during the other commands.
   const end = frames.realFrame?.extent.end ?? at;
   for (const next of others) {
-    const also = await session.command(next.command, next.shard);
+    const also = await sendCommand(services, next);
     if (!also.isAccepted) return also;
   }
   const { lanes, currentBranch, recordCommand } = store.getState();
