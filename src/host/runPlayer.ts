@@ -117,6 +117,11 @@ export class RunPlayer {
     if (run.indexProgress !== undefined) this.#scheduleIdleWork();
   }
 
+  /** False for a playing run, even while it has to wait. */
+  get isPaused(): boolean {
+    return !this.#isPlaying;
+  }
+
   /** True if the run is paused, rather than waiting for an index, and no lesson or puzzle controls its time. */
   get isPausedFreely(): boolean {
     return !this.#isPlaying && this.limit === NEVER;

@@ -85,6 +85,8 @@ export class HostedSession implements ControllableSession {
   readonly #replayRunner: ReplayRunner;
   /** Counts seek requests, so that all but the latest can be skipped. */
   #seeks = 0;
+  /** Counts requests to play, so that a step gives way even to one that still waits in the queue. */
+  #plays = 0;
   #runId: number;
   readonly #prebuilder: IndexPrebuilder;
   readonly #shardHosts: ShardHosts;
@@ -203,8 +205,13 @@ export class HostedSession implements ControllableSession {
 
   async seekStep(direction: StepDirection, scope: StepScope, onlyIfPaused = false): Promise<SeekResult> {
     this.#endPreview();
-    const seeks = this.#seeks;
-    const [stepper] = await Promise.all([this.#loadStepper(), onlyIfPaused ? undefined : this.pause()]);
+    const [seeks, plays] = [this.#seeks, this.#plays];
+    const pausing = this.#queue.enqueue(async () => {
+      if (!onlyIfPaused) this.#player.pause();
+      return this.#player.isPaused;
+    });
+    const [stepper, isPaused] = await Promise.all([this.#loadStepper(), pausing]);
+    if (!isPaused) return "given up";
     const start = await this.#queue.enqueue(async () => ({
       shown: this.#captureMoment(),
       position: capturePosition(this.#player.requireRun().run),
@@ -212,7 +219,7 @@ export class HostedSession implements ControllableSession {
     const { timeline } = await this.#player.requireRun().navigator.loadCheckpointer();
     const plan = await stepper.plan({ ...start, direction, scope, timeline, limit: this.#player.limit });
     const moment = await this.#queue.enqueue(async () => this.#captureMoment());
-    const isOvertaken = seeks !== this.#seeks || this.#player.status().isPlaying;
+    const isOvertaken = seeks !== this.#seeks || plays !== this.#plays;
     if (isOvertaken || moment.inputs !== start.shown.inputs || moment.moment.hash !== start.shown.moment.hash)
       return "given up";
     if (plan === undefined) return "nothing";
@@ -366,6 +373,7 @@ export class HostedSession implements ControllableSession {
   }
 
   play(): Promise<void> {
+    this.#plays += 1;
     this.#endPreview();
     return this.#queue.enqueue(async () => this.#player.play());
   }

@@ -160,7 +160,8 @@ export class FakeSession implements ClusterSession, SessionActivity {
     return Promise.resolve(true);
   }
 
-  seekStep(direction: "next" | "back"): Promise<SeekResult> {
+  seekStep(direction: "next" | "back", _scope: unknown, onlyIfPaused = false): Promise<SeekResult> {
+    if (onlyIfPaused && this.#frame.isPlaying) return Promise.resolve("given up");
     if (direction === "next") this.steps += 1;
     else this.stepsBack += 1;
     this.show({ isPlaying: false });

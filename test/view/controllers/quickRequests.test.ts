@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId } from "../../../src/base/ids.ts";
+import { SerialQueue } from "../../../src/base/serialQueue.ts";
 import { sendItemRequest } from "../../../src/view/controllers/following/itemRequests.ts";
 import { undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { tryCommand } from "../../../src/view/controllers/tryCommand.ts";
@@ -12,6 +13,21 @@ async function createWritingPage() {
   const page = await createHeadlessPage();
   page.store.getState().chooseItem("p-001");
   page.store.getState().openPanel("write");
+  return page;
+}
+
+/** Delivers each answer in a task of its own and in order, as a worker does. */
+async function createBusyPage() {
+  const page = await createHeadlessPage();
+  const answers = new SerialQueue();
+  const deliver = <Answer>(answer: Promise<Answer>) =>
+    answers.enqueue(async () => {
+      await new Promise((resolve) => setImmediate(resolve));
+      return await answer;
+    });
+  const [inputs, command] = [page.session.inputs, page.session.command.bind(page.session)];
+  vi.spyOn(page.session, "inputs").mockImplementation(() => deliver(inputs()));
+  vi.spyOn(page.session, "command").mockImplementation((...args) => deliver(command(...args)));
   return page;
 }
 
@@ -31,18 +47,32 @@ describe("a command whose answer has not arrived yet", () => {
   const listCommands = async ({ session }: HeadlessPage) =>
     (await session.inputs()).inputs.commands.map(({ command }) => command);
 
-  it("is part of the run that a setting replays", async () => {
-    const page = await createHeadlessPage();
+  const replay = (page: HeadlessPage) => replayWithSetting(page, { entriesPerMessage: 1 }, "one entry per message");
+
+  it("is part of the run that a setting replays, with the further commands of its undo step", async () => {
+    const page = await createBusyPage();
+    const extraCommands = [{ kind: "setRule", rule: "persistLog", on: false }] as const;
     await Promise.all([
-      turnOff(page, "checksum"),
-      replayWithSetting(page, { entriesPerMessage: 1 }, "one entry per message"),
+      tryCommand(page, { kind: "setRule", rule: "checksum", on: false }, { extraCommands }),
+      replay(page),
     ]);
     expect((await page.session.inputs()).inputs.config.cluster.entriesPerMessage).toBe(1);
-    expect(await listCommands(page)).toMatchObject([{ rule: "checksum" }]);
+    expect(await listCommands(page)).toMatchObject([{ rule: "checksum" }, { rule: "persistLog" }]);
+  });
+
+  it("is either kept or refused if it follows a setting that replays the run", async () => {
+    const page = await createBusyPage();
+    const inputs = vi.spyOn(page.session, "inputs");
+    const replaying = replay(page);
+    while (inputs.mock.calls.length === 0) await Promise.resolve();
+    const [{ isAccepted }] = await Promise.all([turnOff(page, "checksum"), replaying]);
+    expect((await page.session.inputs()).inputs.config.cluster.entriesPerMessage).toBe(1);
+    // On a slow machine the replay takes several slices, during which commands are refused.
+    expect(await listCommands(page)).toMatchObject(isAccepted ? [{ rule: "checksum" }] : []);
   });
 
   it("stays when the next command is undone", async () => {
-    const page = await createHeadlessPage();
+    const page = await createBusyPage();
     await Promise.all([turnOff(page, "checksum"), turnOff(page, "persistLog")]);
     await undoRun(page);
     expect(await listCommands(page)).toMatchObject([{ rule: "checksum" }]);
@@ -70,5 +100,12 @@ describe("Play", () => {
     await act(page);
     expect((await page.session.inputs()).inputs.commands).toHaveLength(1);
     expect((await page.session.pull()).isPlaying).toBe(true);
+  });
+
+  it("is not overruled by an earlier step", async () => {
+    const { session } = await createHeadlessPage();
+    const [result] = await Promise.all([session.seekStep("next", { shard: 0 }), session.play()]);
+    expect(result).toBe("given up");
+    expect((await session.pull()).isPlaying).toBe(true);
   });
 });

@@ -22,5 +22,5 @@ export async function showInitialView(services: AppServices, view: InitialView):
   // Opening a shard clears the selection, so the item is chosen last. The page then moves to the item's own shard.
   state.showShard(getShownShard(state));
   state.restoreSelection({ chosenItem: item, panel: "write" }, true);
-  if (isPaused) await takeStep(services, "next", "item");
+  if (isPaused) await takeStep(services, "next", "item", { onlyIfPaused: true });
 }

@@ -48,7 +48,8 @@ export async function takeStep(
   const step = async (): Promise<void> => {
     waitingSteps -= 1;
     if (countAtStart !== interruptions) return;
-    if ((await session.seekStep(direction, scope, onlyIfPaused)) === "given up") interruptions += 1;
+    const result = await session.seekStep(direction, scope, onlyIfPaused);
+    if (result === "given up" && !onlyIfPaused) interruptions += 1;
   };
   waitingSteps += 1;
   await notifyOnError(services, () => steps.enqueue(step));

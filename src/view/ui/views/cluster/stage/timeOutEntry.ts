@@ -1,6 +1,6 @@
 /** "Time out now", for a replica's menu, its inspector and the command palette. */
 
-import { dispatchCommand, getLatestState } from "../../../../controllers/dispatchCommand.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { endScriptedElections } from "../../../../controllers/replication/undoTimeouts.ts";
 import { takeStep } from "../../../../controllers/steps/steps.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
@@ -25,8 +25,7 @@ export function timeOutEntry(replica: ReplicaSummary, state: ViewState): MenuEnt
       await endScriptedElections(services);
       const isAccepted = await dispatchCommand(services, { kind: "timeOut", replicaId: replica.replicaId });
       // The timer fires in a later event of this instant, which a paused run would not show.
-      if (isAccepted && !getLatestState(services).isPlaying)
-        await takeStep(services, "next", { commandTarget: replica.replicaId }, { onlyIfPaused: true });
+      if (isAccepted) await takeStep(services, "next", { commandTarget: replica.replicaId }, { onlyIfPaused: true });
     },
     unavailableReason: selectUnsupportedReason(state, "timeOut") ?? explainBlockedTimer(replica),
   };
