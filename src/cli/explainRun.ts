@@ -6,7 +6,6 @@ import { listFirstOutcomes } from "../model/causes/outcome.ts";
 import { Replayer, type Work } from "../model/causes/replayer.ts";
 import { throttleCheck } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
-import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import { NO_CAUSES_WITH_SHARDS, type OutcomeCauses } from "../model/protocol/events/outcomeCauses.ts";
 import { TerminalProgress } from "./runSeeds.ts";
 
@@ -27,7 +26,7 @@ const NO_REPLAY =
 
 function searchRun({ config, commands, until }: Scenario): Answer {
   const dataset = datasetByName(config.workload.dataset);
-  const replayer = new Replayer(new Timeline({ modelVersion: MODEL_VERSION, config, commands }, dataset), dataset);
+  const replayer = new Replayer(new Timeline({ config, commands }, dataset), dataset);
   replayer.shouldPause = throttleCheck(() => true, EVENTS_PER_PROGRESS_CHECK);
   const search = function* (): Work<Answer> {
     const outcomes = yield* listFirstOutcomes(replayer, until);

@@ -36,9 +36,7 @@ export interface FoundScenario extends Scenario {
 /** Validates the scenario `name`, a path or built-in name, without loading its vectors. */
 export function readScenarioFile(name: string): ParsedWithWarnings<ScenarioFile> {
   const builtIn = builtInScenario(name) ?? findLessonFile(name) ?? findPuzzleFile(name);
-  if (builtIn === undefined) return readScenarioFromDisk(name);
-  const file = checkScenario(builtIn);
-  return file.ok ? { ...file, warnings: [] } : file;
+  return builtIn === undefined ? readScenarioFromDisk(name) : checkScenario(builtIn);
 }
 
 /** Like {@link readScenarioFile}, but also loads the scenario's vectors. */

@@ -16,7 +16,6 @@ import { combineObservers, type Observer } from "../model/observers/combineObser
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { RunLatencies } from "../model/observers/requests/latencies.ts";
 import { isForOneShard } from "../model/protocol/commands.ts";
-import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import type { RunMoment } from "../model/protocol/session.ts";
 import { shardName } from "../model/protocol/shards/shards.ts";
 import { measureRun, REPORT_MONITORING } from "../model/report/measureRun.ts";
@@ -206,7 +205,7 @@ export async function runScenarioOverChannels(
 ): Promise<HeadlessRunResult> {
   const { config, commands, until, events, hash } = scenario;
   const end: RunMoment = { at: until, eventCount: events, hash };
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs = { config, commands };
   const dataset = datasetByName(config.workload.dataset);
   const startedRun = replay(inputs, dataset, BEFORE_EVERYTHING, createRun(inputs, dataset, REPORT_MONITORING));
   const hosts = startedRun.clusters.map(() => new PortHost(new ChannelProvider()));

@@ -1,7 +1,6 @@
 /** Formats the warning for a scenario action that could not be applied. */
 import { type Micros, toSeconds } from "../base/units.ts";
 import { commandsToActions } from "../data/scenarios/actions/commandsToActions.ts";
-import { currentSpelling } from "../data/scenarios/parsing/aliases.ts";
 import type { Command, CommandProblem, SelectorCommand } from "../model/protocol/commands.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 
@@ -17,5 +16,5 @@ export function describeIgnoredAction({ at, command, problem }: IgnoredAction, c
   const [action] = commandsToActions([{ at, command }], config);
   const keys = ["machine", "replica", "from"].flatMap((key) => (action === undefined ? [] : Reflect.get(action, key)));
   const targetName = keys.find((value) => typeof value === "string");
-  return `${currentSpelling(action?.do ?? command.kind)}${targetName === undefined ? "" : ` of ${targetName}`} at ${toSeconds(at)} s was ignored: ${problem.message}`;
+  return `${action?.do ?? command.kind}${targetName === undefined ? "" : ` of ${targetName}`} at ${toSeconds(at)} s was ignored: ${problem.message}`;
 }

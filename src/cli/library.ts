@@ -13,6 +13,7 @@ import { executeDrill, type SearchChoices } from "./drill/executeDrill.ts";
 import { clustersOfScenarios, MAX_CLUSTERS } from "./drill/scenarioClusters.ts";
 import { runScenario } from "./headless.ts";
 import { HistoryRecorder } from "./historyRecorder.ts";
+import { warnAboutOlderModel } from "./olderModel.ts";
 import type { DrillOptions, DrillReport, HistoryLine, Run, RunChoices, Scenario, TraceLine } from "./publicTypes.ts";
 import { createTraceObserver } from "./trace.ts";
 
@@ -55,8 +56,9 @@ function parseUntil({ until }: RunChoices) {
 
 /** Runs a scenario to its end. The same inputs give the same run. Throws a `ScenarioError` if anything is wrong. */
 export function run(scenario: Scenario, choices: RunChoices = {}): Run {
-  const file = unwrap(checkScenario(scenario));
-  const inputs = unwrap(compileScenario(file, { seed: validateSeed(choices), until: parseUntil(choices) }));
+  const file = checkScenario(scenario);
+  if (!file.ok) throw new ScenarioError(file.problem);
+  const inputs = unwrap(compileScenario(file.value, { seed: validateSeed(choices), until: parseUntil(choices) }));
   installFastestKernel();
   const { report, actionWarnings } = runScenario(inputs);
   let lines: Pick<Run, "trace" | "history"> | undefined;
@@ -74,7 +76,13 @@ export function run(scenario: Scenario, choices: RunChoices = {}): Run {
   };
   return {
     report,
-    warnings: [...(textWarnings.get(scenario) ?? []), ...inputs.warnings, ...actionWarnings],
+    warnings: [
+      ...(textWarnings.get(scenario) ?? []),
+      ...file.warnings,
+      ...inputs.warnings,
+      ...warnAboutOlderModel(inputs, report),
+      ...actionWarnings,
+    ],
     get trace() {
       return recorded().trace;
     },
@@ -118,7 +126,8 @@ export async function drill(
     throw new ScenarioError(`scenarios: must be a list of 1 to ${MAX_CLUSTERS} scenarios, not ${scenarioList.length}`);
   const files = scenarioList.map((scenario, index) => {
     const checkResult = checkScenario(scenario);
-    if (checkResult.ok) return { file: checkResult.value, warnings: textWarnings.get(scenario) ?? [] };
+    if (checkResult.ok)
+      return { file: checkResult.value, warnings: [...(textWarnings.get(scenario) ?? []), ...checkResult.warnings] };
     throw new ScenarioError(
       Array.isArray(scenarios) ? `scenarios[${index}]: ${checkResult.problem}` : checkResult.problem,
     );

@@ -5,6 +5,7 @@ import type { Scenario } from "../data/scenarios/scenario.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
 import { evaluateReport, type ReportEvaluation } from "./evaluateReport.ts";
 import { runScenario, runScenarioOverChannels } from "./headless.ts";
+import { warnAboutOlderModel } from "./olderModel.ts";
 import type { Report } from "./publicTypes.ts";
 import type { SimOptions } from "./simOptions.ts";
 import { validatePuzzleSolution } from "./validatePuzzle.ts";
@@ -53,7 +54,7 @@ export class TerminalProgress {
 /** The reports in seed order, and their combined exit code. */
 export interface SeedResults extends ReportEvaluation {
   readonly reports: readonly Report[];
-  /** One sentence for each of the scenario's own actions that had no effect, or whose request the client skipped. */
+  /** One line for each action that had no effect or whose request the client skipped, and for a changed history. */
   readonly warnings: readonly string[];
   /** The subset of `reasons` that says whether a puzzle's goal was reached. */
   readonly puzzleResults: readonly string[];
@@ -104,6 +105,7 @@ export async function runSeeds(
       actionWarnings.length <= MAX_WARNINGS ? actionWarnings : actionWarnings.slice(0, MAX_WARNINGS);
     const hiddenCount = actionWarnings.length - shownWarnings.length;
     const lines = [
+      ...(index === 0 ? warnAboutOlderModel(scenario, report) : []),
       ...shownWarnings,
       ...(hiddenCount === 0
         ? []

@@ -2,7 +2,6 @@
 import { datasetByName } from "../data/datasets/dataset.ts";
 import { withoutSolution, withSolution } from "../data/scenarios/lessons/puzzleFile.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import { meetsRequirement, type Requirement, subjectOf } from "../model/protocol/guarantees/requirement.ts";
 import type { PuzzleOutcome, PuzzleRules } from "../model/protocol/lessons/puzzle.ts";
 import type { RunInputs } from "../model/protocol/session.ts";
@@ -31,7 +30,7 @@ function describeOutcome(
 /** Also fails a puzzle that is solved without any move. Returns an empty list if the scenario has no puzzle. */
 export function validatePuzzleSolution({ config, commands, puzzle }: Scenario): readonly ReportEvaluation[] {
   if (puzzle === undefined) return [];
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs = { config, commands };
   const dataset = datasetByName(config.workload.dataset);
   const outcomeOf = (playedInputs: RunInputs) => evaluatePuzzle(playedInputs, dataset, puzzle, 1);
   const outcome = outcomeOf(withSolution(inputs, puzzle));

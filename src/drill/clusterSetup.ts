@@ -10,19 +10,9 @@ import type { RunConfig } from "../model/protocol/config/config.ts";
 import { machineName } from "../model/protocol/shards/shards.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
 
-/**
- * Leaves out the options that only preserve the hashes of released runs. With them, a cluster from an
- * older link or file would no longer match its preset and its recordings. Also leaves out given logs and manual
- * election timers, which belong to one exercise and not to a cluster.
- */
+/** Leaves out given logs and manual election timers, which belong to one exercise and not to a cluster. */
 export function setupOfScenario({ cluster, shards, network, workload }: ClusterSetup): ClusterSetup {
-  const {
-    siblingLookup: _,
-    membershipChecks: __,
-    initialLogs: _logs,
-    electionTimers: _timers,
-    ...options
-  } = cluster ?? {};
+  const { initialLogs: _logs, electionTimers: _timers, ...options } = cluster ?? {};
   return {
     ...(cluster && { cluster: options }),
     ...(shards && { shards }),

@@ -2,7 +2,6 @@
 import * as z from "zod/mini";
 import { FAILURE_IDS, type FailureId } from "../data/databases/failures.ts";
 import { packFragment, unpackFragment } from "../data/link/fragment.ts";
-import { eraOfModel } from "../data/scenarios/config/legacyDefaults.ts";
 import {
   booleanSchema,
   integerWithin,
@@ -14,6 +13,7 @@ import {
 import { checkScenario, type ScenarioResult } from "../data/scenarios/scenario.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION } from "../data/scenarios/schema.ts";
 import { formatScenarioProblem, problemFromZodIssues } from "../data/scenarios/validation/scenarioProblem.ts";
+import { upgradeDrillSetup } from "../data/upgrade/upgradeScenario.ts";
 import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import { setupOfScenario } from "./clusterSetup.ts";
 import { MAX_DRILL_CLUSTERS } from "./drillPlan.ts";
@@ -75,12 +75,11 @@ function parseDocument(json: unknown): ScenarioResult<readonly LinkedCluster[]> 
   const checkResult = document.safeParse(json, { reportInput: false });
   if (!checkResult.success)
     return toLinkProblem(formatScenarioProblem(problemFromZodIssues(json, checkResult.error.issues)));
-  // The defaults of model 11 only preserve run hashes. A drill has no hash, so it gets the corrected preset.
-  const { model } = checkResult.data;
-  const era = model === 11 ? "now" : eraOfModel(model);
   const clusters: LinkedCluster[] = [];
   for (const [index, entry] of checkResult.data.clusters.entries()) {
-    const file = checkScenario({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...entry.setup }, era);
+    const scenario = { format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...entry.setup };
+    const upgraded = upgradeDrillSetup(scenario, checkResult.data.model);
+    const file = upgraded.ok ? checkScenario(upgraded.value) : upgraded;
     if (!file.ok) return toLinkProblem(`clusters[${index}].setup.${file.problem}`);
     if (entry.selected !== undefined && clusters.some(({ selected }) => selected !== undefined))
       return toLinkProblem(`clusters[${index}].selected: only one cluster can have a selected cell`);

@@ -61,8 +61,7 @@ export function planWorkload(setup: ClusterSetup): WorkloadFile {
   workload.searchesPerSecond ||= DEFAULT_WORKLOAD.searchesPerSecond;
   workload.searchesPerSecond = Math.max(workload.searchesPerSecond, Math.ceil(clients / MAX_SEARCH_GAP_SECONDS));
   const neededInFlight = IN_FLIGHT_HEADROOM * countWaitingRequests(configOfSetup({ ...setup, workload }).workload);
-  if (workload.maxOpen === undefined && neededInFlight > config.workload.maxOpen)
-    workload.maxInFlight ??= Math.min(LIMITS.inFlight.max, neededInFlight);
+  if (neededInFlight > config.workload.maxOpen) workload.maxInFlight ??= Math.min(LIMITS.inFlight.max, neededInFlight);
   return workload;
 }
 

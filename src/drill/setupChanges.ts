@@ -14,7 +14,6 @@ import { workloadCodec } from "../data/scenarios/config/workloadSchema.ts";
 import { expandSettings } from "../data/scenarios/databases/databaseSettings.ts";
 import { findMatchingPreset } from "../data/scenarios/databases/presetConfig.ts";
 import { expandPreset, findAppliedPreset } from "../data/scenarios/databases/presetOptions.ts";
-import { currentSpelling } from "../data/scenarios/parsing/aliases.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
@@ -104,7 +103,7 @@ export function findChanges(setup: ClusterSetup): SettingValues {
 /** An option's name without its sections, such as "failoverAfter". A database's setting stays as it is. */
 export function shortenOptionPath(path: string): string {
   const sections = /^(cluster|shards|network|workload)\.(controller\.(?!region|members)|leaderless\.|rules\.)?/;
-  return currentSpelling(path.replace(sections, ""));
+  return path.replace(sections, "");
 }
 
 /** In the form's words, such as "ttl=25, client timeout 10 s". */

@@ -1,6 +1,5 @@
 /** The run that the page opens with. It is the same every time, so that a lecturer can rehearse it. */
 import { type Micros, seconds } from "../base/units.ts";
-import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import { FIRST_SEED, firstPageRun } from "../model/protocol/config/defaults.ts";
 import type { RunInputs } from "../model/protocol/session.ts";
 
@@ -8,5 +7,5 @@ import type { RunInputs } from "../model/protocol/session.ts";
 export const FIRST_RUN_START_TIME: Micros = seconds(5);
 
 export function defaultInputs(): RunInputs {
-  return { modelVersion: MODEL_VERSION, config: firstPageRun(FIRST_SEED), commands: [] };
+  return { config: firstPageRun(FIRST_SEED), commands: [] };
 }

@@ -5,6 +5,7 @@ import { type DatasetName, isImportedDataset } from "../model/protocol/dataset.t
 import type { MeasureExercises } from "../model/protocol/lessons/classExercise.ts";
 import type { AbortSignalLike, PlanLessons, PlanScenes } from "../model/protocol/lessons/lessonScenes.ts";
 import type { JudgePuzzle } from "../model/protocol/lessons/puzzle.ts";
+import type { ComputeHashAt } from "../model/protocol/session.ts";
 import type { MeasureCapacities } from "../model/protocol/shards/shardingCapacity.ts";
 import type { PlanApi, PlanStart } from "./planService.ts";
 import { NO_TIMEOUT, RpcConnection } from "./rpcConnection.ts";
@@ -74,6 +75,13 @@ export const judgePuzzleInWorker: JudgePuzzle = (inputs, rules, signal) =>
     inputs.config.workload.dataset,
     (connection) => connection.call((thread) => thread.judge(inputs, rules)),
     signal,
+  );
+
+export const computeHashInWorker: ComputeHashAt = (inputs, moment) =>
+  withPlanWorker(
+    inputs.config.workload.dataset,
+    (connection) => connection.call((thread) => thread.hashAt(inputs, moment)),
+    undefined,
   );
 
 /** Measures each cluster size in sequence, passing every result to `report`. */

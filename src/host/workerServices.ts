@@ -8,6 +8,7 @@ import {
   measureShardingInWorker,
   planInWorker,
   planManyInWorker,
+  computeHashInWorker,
 } from "./planClient.ts";
 
 export const workerServices = {
@@ -18,6 +19,7 @@ export const workerServices = {
   measureCapacities: measureShardingInWorker,
   measureExercises: measureExercisesInWorker,
   judgePuzzle: judgePuzzleInWorker,
+  computeHashAt: computeHashInWorker,
   readFileInWorker,
   embeddingService,
 };

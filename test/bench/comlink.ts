@@ -6,7 +6,6 @@ import { addTime, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { ChannelProvider } from "../host/channelProvider.ts";
 import { withBrowser } from "./browser.ts";
 import { fiveReplicaConfig, type Throughput, WARM_UP } from "./comlinkWorkload.ts";
@@ -20,7 +19,7 @@ async function overChannels(virtualSeconds: number, lookahead: boolean): Promise
   const host = new PortHost(new ChannelProvider());
   const session = new HostedSession({ host, datasetByName, lookahead });
   try {
-    await session.open({ modelVersion: MODEL_VERSION, config: fiveReplicaConfig(), commands: [] }, WARM_UP);
+    await session.open({ config: fiveReplicaConfig(), commands: [] }, WARM_UP);
     await session.pause();
     const before = (await session.pull()).counters.eventsProcessed;
     const start = performance.now();

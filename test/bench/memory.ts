@@ -19,7 +19,6 @@ import { ItemFollower } from "../../src/host/itemFollower.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { createRun, replay } from "../../src/model/history/replay.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_WORKLOAD, defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { type BenchmarkResult, measureRepeatedly } from "./measure.ts";
@@ -35,7 +34,7 @@ function megabytes(): number {
 }
 
 const config = { ...defaultRun(3), workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 10 } };
-const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+const inputs = { config, commands: [] };
 
 /** Advances to a time, and returns the time that it has reached. */
 type Advance = (until: Micros) => Promise<Micros>;

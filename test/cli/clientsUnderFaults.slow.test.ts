@@ -17,11 +17,10 @@ describe("leader probes in an overloaded cluster", () => {
       until,
     }).writes.acknowledged;
 
-  it("cost little throughput, unlike the legacy probes", () => {
+  it("cost little throughput", () => {
     const shards = { count: 6, machines: 6 };
     const withoutProbes = acknowledged(shards, "4s", { findLeaderAfter: "0s" });
     expect(acknowledged(shards, "4s")).toBeGreaterThan(0.9 * withoutProbes);
-    expect(acknowledged(shards, "4s", { leaderProbes: "whenOverdue" })).toBeLessThan(0.5 * withoutProbes);
   });
 
   it.runIf(isLongSuite).each([
@@ -34,21 +33,19 @@ describe("leader probes in an overloaded cluster", () => {
 });
 
 describe("a read that reaches silent replicas", () => {
-  it.each([2, 3, 4])("is answered with %i of five replicas down, unless it may fail over only once", (down) => {
+  it.each([2, 3, 4])("is answered with %i of five replicas down", (down) => {
     const actions = Array.from({ length: down }, (_, at) => ({
       at: "1s",
       do: "crash",
       replica: `r${at + 1}`,
       silent: true,
     }));
-    const unanswered = (options: object) =>
-      reportOf({
-        cluster: { replicas: 5, leader: "r5" },
-        workload: { readsPerSecond: 20, ...options },
-        actions,
-        until: "5s",
-      }).reads.unanswered;
-    expect(unanswered({})).toBe(0);
-    expect(unanswered({ readFailover: "once" })).toBeGreaterThan(0);
+    const { reads } = reportOf({
+      cluster: { replicas: 5, leader: "r5" },
+      workload: { readsPerSecond: 20 },
+      actions,
+      until: "5s",
+    });
+    expect(reads.unanswered).toBe(0);
   });
 });

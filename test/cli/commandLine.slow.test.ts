@@ -12,7 +12,6 @@ import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../src/data/datasets/loadedDatasets.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { ChannelProvider } from "../host/channelProvider.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
@@ -30,7 +29,7 @@ async function hashInThePage(): Promise<string> {
   const command = { kind: "search", client: clientId(1), values, k: config.workload.k } as const;
   const session = new HostedSession({ host: new PortHost(new ChannelProvider()), datasetByName });
   await session.pause();
-  await session.open({ modelVersion: MODEL_VERSION, config, commands: [{ at: seconds(1), command }] }, seconds(2));
+  await session.open({ config, commands: [{ at: seconds(1), command }] }, seconds(2));
   await session.runTo(seconds(4));
   const { runHash } = await session.query("hashNow");
   session.close();

@@ -9,7 +9,6 @@ import { inputsDigest, runToScenario, scenarioToInputs } from "../../src/data/sc
 import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
 import { ChronicleJob } from "../../src/model/history/chronicleJob.ts";
 import { explain } from "../../src/model/history/explain.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { Reason } from "../../src/model/protocol/events/chronicle.ts";
 import { caseCount } from "../support/cases.ts";
 import { randomMembershipConfig, runMembershipFuzz } from "../support/membershipFuzzer.ts";
@@ -96,7 +95,7 @@ describe("a scenario file", () => {
   it("round-trips every command of a random run exactly", () => {
     for (let seed = 1; seed <= caseCount(100, 6); seed += 1) {
       const { commands, now } = runMembershipFuzz(seed, 15).run.state;
-      const inputs = { modelVersion: MODEL_VERSION, config: randomMembershipConfig(seed), commands };
+      const inputs = { config: randomMembershipConfig(seed), commands };
       const back = scenarioToInputs(JSON.parse(JSON.stringify(runToScenario(inputs, { at: now, speed: 1 }))));
       expect(back.ok ? inputsDigest(back.value) : back.problem, `seed ${seed}`).toBe(inputsDigest(inputs));
     }
@@ -109,10 +108,11 @@ describe("a causal explanation", () => {
     { at: seconds(2), command: { kind: "removeReplica", replicaId: r2 } },
     { at: seconds(3), command: { kind: "removeReplica", replicaId: r1 } },
   ] as const;
-  const recording = new ChronicleJob(
-    new Timeline({ modelVersion: MODEL_VERSION, config: membershipTestConfig(), commands }, tinyDataset),
-    { from: ZERO, to: seconds(5), limit: 100_000 },
-  );
+  const recording = new ChronicleJob(new Timeline({ config: membershipTestConfig(), commands }, tinyDataset), {
+    from: ZERO,
+    to: seconds(5),
+    limit: 100_000,
+  });
   recording.advance();
   const written = recording.result();
 

@@ -18,7 +18,6 @@ function crash(at: string, name: string): object {
 const countRunning = ({ state }: HeadlessRunResult): number => state.replicas.filter(({ alive }) => alive).length;
 const countStarts = ({ state }: HeadlessRunResult): number[] => state.replicas.map(({ incarnation }) => incarnation);
 const RESTART = { at: "2s", do: "restartAll", lasts: "1s" };
-const LEGACY = { cluster: { leader: "r1", rollingRestart: "unchecked" } };
 const SHARDED = { shards: { count: 3, machines: 3 } };
 
 describe("an unsharded rolling restart", () => {
@@ -38,10 +37,6 @@ describe("an unsharded rolling restart", () => {
     expect(simulate(10, degraded, { cluster: { replicas: 5, leader: "r1" } }).actionWarnings.join()).toContain(
       "skipped r3, which was down",
     );
-  });
-
-  it("takes down the majority under the legacy rule", () => {
-    expect(simulate(6, degraded, LEGACY).report.unavailableSeconds).toBeGreaterThan(1);
   });
 
   it("warns if it is still waiting at the end", () => {
@@ -80,13 +75,9 @@ describe("a leaderless rolling restart", () => {
     ["the read quorum of askBeforeWriting", { ...siblings, leaderless: { askBeforeWriting: true } }, "r3", {}],
     // Only the east has clients, because the crash alone stops the writes in the west.
     ["the last regional quorum", regional, "r3", { workload: { clients: 2 } }],
-  ])("protects %s, except under the legacy rule", (_, settings, crashed, options) => {
-    const unavailableSeconds = (rule: object) => {
-      const cluster = { mode: "leaderless", ...settings, ...rule };
-      return simulate(8, [crash("1s", crashed), RESTART], { cluster, ...options }).report.unavailableSeconds;
-    };
-    expect(unavailableSeconds({})).toBe(0);
-    expect(unavailableSeconds({ restartQuorum: "countOnly" })).toBeGreaterThanOrEqual(1);
+  ])("protects %s", (_, settings, crashed, options) => {
+    const cluster = { mode: "leaderless", ...settings };
+    expect(simulate(8, [crash("1s", crashed), RESTART], { cluster, ...options }).report.unavailableSeconds).toBe(0);
   });
 });
 
@@ -96,9 +87,8 @@ describe("a crash during a rolling restart", () => {
     ["a machine that is handing over", crash("2.2s", "m1"), SHARDED],
     ["a machine that is down", crash("3s", "m1"), SHARDED],
   ])("of %s", (_, fault, options) => {
-    it("is undone only under the legacy rule", () => {
+    it("is not undone", () => {
       expect(countRunning(simulate(9, [RESTART, fault], options))).toBe(2);
-      expect(countRunning(simulate(9, [RESTART, fault], { ...options, ...LEGACY }))).toBe(3);
     });
 
     it("ends at its own time, and the rolling restart then finishes", () => {
@@ -119,12 +109,11 @@ describe("a machine that joins", () => {
   const join = { at: "2s", do: "addMachine" };
 
   it.each([
-    ["rebuild", "1s", 2],
-    ["rebuild", "2s", 2],
-    ["rebuild", "3s", 0],
-    ["wait", "1s", 0],
-  ])("at 2s with onJoin %s and a crash at %s rebuilds %i replicas early", (onJoin, at, rebuilt) => {
-    const { report } = simulate(6, [crash(at, "m3"), join], { shards: { ...shards, onJoin } });
+    ["1s", 2],
+    ["2s", 2],
+    ["3s", 0],
+  ])("at 2s with a crash at %s rebuilds %i replicas early", (at, rebuilt) => {
+    const { report } = simulate(6, [crash(at, "m3"), join], { shards });
     expect(report.healing).toMatchObject({ begun: rebuilt, rebuilt });
   });
 });

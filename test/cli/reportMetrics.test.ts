@@ -6,7 +6,6 @@ import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import type { ScenarioRun } from "../../src/data/scenarios/scenario.ts";
 import { RunComparer } from "../../src/model/history/compareRuns.ts";
 import { buildFrame } from "../../src/model/observers/buildFrame.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { caseCount } from "../support/cases.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
@@ -19,7 +18,7 @@ function reportOf(file: object) {
 }
 
 function compared({ config, commands, until }: ScenarioRun) {
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs = { config, commands };
   const runs = [{ name: "it", inputs }];
   const comparer = new RunComparer({ kind: "runs", from: ZERO, to: until, runs }, datasetByName);
   comparer.advance();
@@ -230,9 +229,7 @@ describe("in leaderless mode", () => {
     };
     // After a tenth of a second the clock is a millisecond ahead, and not a whole second.
     expect(reportOf(file).writes).toMatchObject({ acknowledged: 2, lost: 0 });
-    const kept = reportOf({ ...file, inclusive: true });
-    expect(kept.writes).toMatchObject({ acknowledged: 2, lost: 1 });
-    expect(reportOf({ ...file, clocks: "sinceZero" }).runHash).toBe(kept.runHash);
+    expect(reportOf({ ...file, inclusive: true }).writes).toMatchObject({ acknowledged: 2, lost: 0 });
   });
 
   it("a replica does not acknowledge a delete that has already expired by its clock", () => {
@@ -247,7 +244,6 @@ describe("in leaderless mode", () => {
       until: "4500ms",
     };
     expect(reportOf(file).writes).toMatchObject({ acknowledged: 0, unknown: 1 });
-    expect(reportOf({ ...file, clocks: "sinceZero" }).writes).toMatchObject({ acknowledged: 1, unknown: 0 });
   });
 });
 
@@ -261,5 +257,4 @@ it("bounded reads are not rejected when a clock has only just started to drift",
   };
   // A replica that refuses a read sends its client on to the leader.
   expect(reportOf(file).latencyMs.client.read.max).toBe(20);
-  expect(reportOf({ ...file, clocks: "sinceZero" }).latencyMs.client.read.max).toBeGreaterThan(20);
 });

@@ -7,7 +7,6 @@ import { parseScenario, run } from "../../src/cli/library.ts";
 import { copyOfTable } from "../../src/data/datasets/loadedDatasets.ts";
 import { saveWithVectors } from "../../src/data/importing/savedVectors.ts";
 import { runToScenario } from "../../src/data/scenarios/exportScenario.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { EmbedderName, RequiredDataset } from "../../src/model/protocol/dataset.ts";
 import { type CliResult, runCommand } from "../support/commandLine.ts";
 import { MODEL_SKIP_REASON } from "../support/realModel.ts";
@@ -37,10 +36,7 @@ async function exportRun(
   if (typeof dataset === "string") throw new Error("The file was not loaded.");
   const { runHash: hash, events } = runScenario(found.value).report;
   const scenario = JSON.stringify(
-    runToScenario(
-      { ...found.value, modelVersion: MODEL_VERSION },
-      { at: seconds(2), hash, eventCount: events, speed: 1 },
-    ),
+    runToScenario({ ...found.value }, { at: seconds(2), hash, eventCount: events, speed: 1 }),
   );
   return { scenario, hash, saved: await saveWithVectors(copyOfTable(dataset)).blob.text() };
 }

@@ -10,7 +10,6 @@ import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Observer } from "../../src/model/observers/combineObservers.ts";
 import { summarizeLatencies } from "../../src/model/observers/quantiles.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { readBuiltInFile } from "../support/builtInScenarios.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
@@ -38,7 +37,7 @@ describe("observing a run", () => {
   ]);
 
   it("does not change the run hash", () => {
-    const inputs = { modelVersion: MODEL_VERSION, config: scenario.config, commands: watched.state.commands };
+    const inputs = { config: scenario.config, commands: watched.state.commands };
     const again = replay(inputs, datasetByName("colours"), seconds(9));
     expect(again.hash()).toBe(watched.report.runHash);
   });

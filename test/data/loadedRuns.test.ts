@@ -23,7 +23,6 @@ import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../src/model/cluster/validateCommand.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { caseCount } from "../support/cases.ts";
@@ -70,7 +69,7 @@ function ownRun(): RunInputs {
     { at: seconds(2.5), command: { kind: "write", client, draft: { kind: "delete", id: "row-3" } } },
     { at: seconds(3), command: { kind: "search", client, values, k: 3 } },
   ];
-  return { modelVersion: MODEL_VERSION, config, commands };
+  return { config, commands };
 }
 
 function contentOf(inputs: RunInputs): RunContent {
@@ -87,11 +86,7 @@ function contentOf(inputs: RunInputs): RunContent {
 }
 
 function hashOf({ config, commands }: RunInputs): string {
-  return replay(
-    { modelVersion: MODEL_VERSION, config, commands },
-    datasetByName(config.workload.dataset),
-    seconds(5),
-  ).hash();
+  return replay({ config, commands }, datasetByName(config.workload.dataset), seconds(5)).hash();
 }
 
 describe("a run of loaded vectors", () => {
@@ -136,7 +131,7 @@ describe("a run of loaded vectors", () => {
 
   it("asks for the file when only a branch needs it", () => {
     const own = ownRun();
-    const usual = { modelVersion: MODEL_VERSION, config: defaultRun(5), commands: [] };
+    const usual = { config: defaultRun(5), commands: [] };
     const text = serializeRunDocument({
       ...contentOf(usual),
       branches: [{ name: "own", inputs: own, at: seconds(2) }],
@@ -153,7 +148,6 @@ describe("a run of loaded vectors", () => {
     const data = { ...table.data, idColumn: "key", vectorColumns: "2-7" };
     const usual = defaultRun(5);
     const inputs = {
-      modelVersion: MODEL_VERSION,
       config: { ...usual, workload: { ...usual.workload, dataset: data } },
       commands: [],
     };
@@ -229,7 +223,7 @@ describe("a file that parses differently than when its run was saved", () => {
     const run = withMonitor(new InlineRun(made.value.config, datasetByName(table.data)));
     const said = made.value.commands.map(({ command }) => validateCommand(run.state, command as Command)?.message);
     expect(said).toEqual(["The data set has no item “gone”.", "The data set has no item “lost”."]);
-    const inputs = { modelVersion: MODEL_VERSION, config: made.value.config, commands: made.value.commands };
+    const inputs = { config: made.value.config, commands: made.value.commands };
     expect(runToScenario(inputs, { at: seconds(3), speed: 1 }).actions).toMatchObject(actions);
   });
 });

@@ -9,7 +9,6 @@ import { findPuzzleFile, puzzleNames } from "../../src/data/puzzles/puzzles.ts";
 import { withSolution } from "../../src/data/scenarios/lessons/puzzleFile.ts";
 import { checkScenario } from "../../src/data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../src/data/scenarios/schema.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { findRuleViolation, movesIn } from "../../src/model/protocol/lessons/puzzleMoves.ts";
 import { evaluatePuzzle } from "../../src/model/report/puzzleOutcome.ts";
 import { readRequirementValue } from "../../src/model/report/requirementValue.ts";
@@ -33,7 +32,7 @@ function withMoves(name: string, moves: readonly object[]): object {
 function played(file: object) {
   const { config, commands, puzzle } = compileTestScenario(file);
   const rules = assertDefined(puzzle, "a puzzle");
-  return { rules, inputs: withSolution({ modelVersion: MODEL_VERSION, config, commands }, rules) };
+  return { rules, inputs: withSolution({ config, commands }, rules) };
 }
 
 function outcomeOf(file: object, steps = 1) {

@@ -20,39 +20,9 @@ function getField(value: unknown, name: string): unknown {
   return listEntries(value).find(([key]) => key === name)?.[1];
 }
 
-/** These options belong on the compatibility page instead of the scenario reference. */
-const LEGACY_ONLY_OPTIONS = [
-  "clocks",
-  "faults",
-  "reach",
-  "cluster.quorumCheck",
-  "cluster.copying",
-  "cluster.recovery",
-  "cluster.rollingRestart",
-  "cluster.restartQuorum",
-  "cluster.wipedLeader",
-  "cluster.siblingLookup",
-  "cluster.membershipChecks",
-  "shards.onJoin",
-  "workload.dealing",
-  "workload.leaderProbes",
-  "workload.onLateReply",
-  "workload.readFailover",
-  "workload.silence",
-];
-
-/** Old spellings are in a generated table. */
-function isDeprecated(schema: unknown): boolean {
-  return getField(schema, "deprecated") === true;
-}
-
 /** A group for each object in a JSON Schema. A measure's or question's group includes its own name. */
 function listSchemaGroups(schema: unknown, path: string): readonly NameGroup[] {
-  if (isDeprecated(schema)) return [];
-  const properties = listEntries(getField(schema, "properties")).filter(
-    ([name, value]) =>
-      !isDeprecated(value) && !LEGACY_ONLY_OPTIONS.some((option) => `file.${option}` === `${path}.${name}`),
-  );
+  const properties = listEntries(getField(schema, "properties"));
   const nested = listEntries(schema).flatMap(([key, value]) =>
     key === "properties" ? [] : listSchemaGroups(value, path),
   );
@@ -150,13 +120,6 @@ describe("the scenario reference", () => {
     expect(findUndocumented(removeRow(page, "| `healAfter`"), options)).toEqual(["file.shards.healAfter"]);
     expect(findUndocumentedActions(removeRow(page, "| `wipe`"), actions)).toEqual(["wipe"]);
     expect(findUndocumentedActions(removeRow(page, "| `pause` | `lasts`"), actions)).toEqual(["pause.lasts"]);
-  });
-});
-
-describe("the compatibility page", () => {
-  it("has a row for every legacy option", () => {
-    const rows = listRowNames(readRepositoryFile("docs/reference/compatibility.md")).flat(2);
-    expect(rows).toEqual(expect.arrayContaining(LEGACY_ONLY_OPTIONS));
   });
 });
 

@@ -49,9 +49,19 @@ it("finds the recordings of a preset in a link of model 10", () => {
   expect(listRecordedRuns(setup, "leader-crash").length).toBeGreaterThan(0);
 });
 
-it("gives omitted options the defaults of the link's model", () => {
-  const read = readDrillLink(linkWith({ model: 7, clusters: [{ name: "Old", setup: {} }] }));
-  expect(read.ok && read.value[0]?.setup.cluster?.restartQuorum).toBe("countOnly");
+it("upgrades a setup, and gives omitted options the defaults of the link's model", () => {
+  const setup = { cluster: { restartQuorum: "countOnly" }, workload: { maxOpen: 4 } };
+  const setupIn = (model: number) => {
+    const read = readDrillLink(linkWith({ model, clusters: [{ name: "Old", setup }] }));
+    return read.ok ? read.value[0]?.setup : read.problem;
+  };
+  expect(setupIn(8)).toEqual({ cluster: {}, workload: { maxInFlight: 4 } });
+  expect(setupIn(6)).toMatchObject({ workload: { maxInFlight: 4, hedgeAfter: "0s" } });
+});
+
+it("gives a link of model 11 today's preset of Cassandra", () => {
+  const clusters = [{ name: "Old", setup: { cluster: { preset: "cassandra" } } }];
+  expect(readDrillLink(linkWith({ model: 11, clusters }))).toEqual({ ok: true, value: clusters });
 });
 
 it("refuses every truncation and every changed character", () => {

@@ -1,7 +1,6 @@
 // A controller whose members share the data machines, on the stage and in the shard grid.
 import type { Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { compileWithController } from "../support/controllerScenarios.ts";
 import { chooseReplicaAction, createPausedLink, headline, openLink, replica, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
@@ -11,7 +10,7 @@ const controller = { members: "shared", pingInterval: "1s", failoverAfter: "10s"
 
 async function openCluster(page: Page, parts: object): Promise<void> {
   const { config, commands } = compileWithController({ controller, until: "60s", ...parts });
-  await openLink(page, createPausedLink({ modelVersion: MODEL_VERSION, config, commands }, seconds(5)));
+  await openLink(page, createPausedLink({ config, commands }, seconds(5)));
 }
 
 test("two machines lose the controller's majority with the follower", async ({ sharedPage: page }) => {

@@ -3,7 +3,6 @@
 
 import type { Locator, Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { isShardView } from "../../src/view/store/shards/shardSelection.ts";
 import { isPageView, VIEW_NAMES, VIEWS, type ViewName } from "../../src/view/store/views.ts";
 import { isLongSuite } from "../support/cases.ts";
@@ -80,7 +79,7 @@ async function openCluster(page: Page, file: object): Promise<void> {
   const scenario = readScenario(JSON.stringify({ format: "replicascope-scenario", version: 1, seed: 1, ...file }));
   if (!scenario.ok) throw new Error(scenario.problem);
   const { config, commands } = scenario.value;
-  await page.goto(`./#${createPausedLink({ modelVersion: MODEL_VERSION, config, commands }, seconds(6))}`);
+  await page.goto(`./#${createPausedLink({ config, commands }, seconds(6))}`);
   await dismiss(page, "Opened a shared run");
 }
 

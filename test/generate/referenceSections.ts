@@ -15,7 +15,6 @@ import { SIM_OPTIONS } from "../../src/cli/simOptions.ts";
 import { buildGuaranteeTables, type GuaranteeGrid } from "../../src/data/comparison/guaranteeTables.ts";
 import { formatMarkdownTable as formatTable } from "../../src/data/formats/markdown.ts";
 import { OPTION_SECTIONS } from "../../src/data/scenarios/config/optionSections.ts";
-import { ALIASES } from "../../src/data/scenarios/parsing/aliases.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../src/model/checkers/ruleViolations.ts";
 import { GLOSSARY_ROWS } from "../../src/view/ui/teaching/glossary/searchGlossary.ts";
 import { REAL_OPTIONS } from "../real/command/realOptions.ts";
@@ -136,12 +135,6 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
     voidingFaults: formatTable(
       ["Fault", "No longer guaranteed"],
       guarantees.faults.map(({ what, verdicts }) => [capitalize(what), verdicts.join(", ")]),
-    ),
-  },
-  "docs/reference/compatibility.md": {
-    oldSpellings: formatTable(
-      ["Name", "Old spelling", "Used in"],
-      Object.entries(ALIASES).map(([name, { oldName, where }]) => [`\`${name}\``, `\`${oldName}\``, where]),
     ),
   },
   "docs/reference/safety-rules.md": {

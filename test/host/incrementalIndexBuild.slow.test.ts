@@ -6,7 +6,7 @@ import { systemClock, yieldToOtherTasks } from "../../src/host/realClock.ts";
 import type { ReplicaQueries } from "../../src/host/replicaHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { isFarBehind } from "../../src/model/cluster/indexBuilding.ts";
-import { MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
+import type { SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { IndexProgress } from "../../src/model/protocol/search/indexReports.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
@@ -23,7 +23,6 @@ const data = clusteredData(9, 8, ITEMS + 50);
 const index: SearchIndexConfig = { kind: "hnsw", m: 8, efConstruction: 64, ef: 16, replicas: "all" };
 const base = defaultRun(21);
 const inputs: RunInputs = {
-  modelVersion: MODEL_VERSION,
   config: { ...base, cluster: { ...base.cluster, searchIndex: index } },
   commands: [],
 };

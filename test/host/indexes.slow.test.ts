@@ -12,7 +12,7 @@ import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
-import { MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
+import type { SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { Frame, IndexBuildProgress } from "../../src/model/protocol/frame.ts";
@@ -55,7 +55,7 @@ const config = {
   ...defaultRun(47),
   workload: { ...defaultRun(47).workload, writesPerSecond: 20, searchesPerSecond: 20 },
 };
-const inputs: RunInputs = { modelVersion: MODEL_VERSION, config, commands };
+const inputs: RunInputs = { config, commands };
 const END = seconds(11);
 
 function runTo(run: InlineRun): string {

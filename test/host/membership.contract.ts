@@ -5,7 +5,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { assertDefined } from "../../src/base/assert.ts";
 import { addTime, micros, seconds, ZERO } from "../../src/base/units.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../src/model/protocol/replication/replicaContents.ts";
 import { randomMembershipConfig, runMembershipFuzz } from "../support/membershipFuzzer.ts";
 import { computeReferenceHashes } from "./referenceRuns.ts";
@@ -20,7 +19,7 @@ export function testMembershipChanges(
     "matches the reference run through random membership changes, seed %i",
     async (seed) => {
       const { commands } = runMembershipFuzz(seed, 8).run.state;
-      const inputs = { modelVersion: MODEL_VERSION, config: randomMembershipConfig(seed), commands };
+      const inputs = { config: randomMembershipConfig(seed), commands };
       const end = addTime(assertDefined(commands.at(-2), "the last repair").at, seconds(0.5));
       const middle = micros(Math.floor(end / 2));
       const [there, atEnd] = computeReferenceHashes({ name: "changes", inputs, comparedAt: [middle, end] }, "event");

@@ -9,7 +9,6 @@ import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { caseCount } from "../support/cases.ts";
@@ -27,7 +26,7 @@ async function aSession() {
   return session;
 }
 
-const busy: RunInputs = { modelVersion: MODEL_VERSION, config: defaultRun(3), commands: [] };
+const busy: RunInputs = { config: defaultRun(3), commands: [] };
 
 describe("a slow open", () => {
   it("reports progress in every frame while the current run waits", async () => {
@@ -133,7 +132,7 @@ describe("a run opened right after one event", () => {
     }),
     at(8, { kind: "heal" }),
   ];
-  const inputs: RunInputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs: RunInputs = { config, commands };
 
   it("stands there, is a prefix of the whole run, and keeps what was still to come", async () => {
     const session = await aSession();

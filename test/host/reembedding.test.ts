@@ -5,7 +5,7 @@ import { seconds } from "../../src/base/units.ts";
 import { datasetByName, datasetForWorkload } from "../../src/data/datasets/dataset.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { MODEL_VERSION, type ShopEmbedding } from "../../src/model/protocol/config/config.ts";
+import type { ShopEmbedding } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { InlineHost } from "../support/inlineHost.ts";
@@ -16,7 +16,6 @@ it.each<ShopEmbedding>(["letters", "meaning"])(
   async (embedding) => {
     const { workload, ...config } = defaultRun(3);
     const inputs: RunInputs = {
-      modelVersion: MODEL_VERSION,
       config: { ...config, workload: { ...workload, embedding } },
       commands: [{ at: seconds(1), command: { kind: "reembed", clients: clientIds(3), perSecond: 40 } }],
     };

@@ -5,7 +5,7 @@ import { type Micros, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun, type StepMode } from "../../src/model/cluster/inlineRun.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import { MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
@@ -96,7 +96,7 @@ const everyCommand: readonly TimedCommand[] = [
 ];
 
 function inputs(config: RunConfig, commands: readonly TimedCommand[]): RunInputs {
-  return { modelVersion: MODEL_VERSION, config, commands };
+  return { config, commands };
 }
 
 function fiveOnALossyNetwork(): RunConfig {

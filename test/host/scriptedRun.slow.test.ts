@@ -10,7 +10,7 @@ import { markAllScripted } from "../../src/data/scenarios/actions/scriptedComman
 import { loadBuiltInScenario } from "../../src/data/scenarios/loadBuiltIn.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import { MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { runToScenarioText } from "../../src/view/ui/files/scenarios/scenarioFiles.ts";
@@ -80,7 +80,7 @@ const script: fc.Arbitrary<RunInputs> = fc
   .map(([seed, settings]) => {
     const trouble = chaosCommands(seed, { replicaCount: 3, clients: 3, until: millis(END) });
     const commands = [...trouble, ...settings].sort((a, b) => a.at - b.at);
-    return markAllScripted({ modelVersion: MODEL_VERSION, config: defaultRun(seed), commands });
+    return markAllScripted({ config: defaultRun(seed), commands });
   });
 
 /** The times are unordered, so a command may require seeking back. */
@@ -149,10 +149,7 @@ describe("a scripted run with user commands", () => {
     );
     if (!file.ok) throw new Error(file.problem);
     const { config, commands } = file.value;
-    const session = await openPausedSession(
-      markAllScripted({ modelVersion: MODEL_VERSION, config, commands }),
-      seconds(9),
-    );
+    const session = await openPausedSession(markAllScripted({ config, commands }), seconds(9));
     const { quality } = (await session.pull()).config.network;
     expect(quality.latency).toEqual({ kind: "constant", value: millis(400) });
     await session.command({ kind: "setNetwork", quality: { ...quality, loss: 0.01 } });
@@ -185,10 +182,7 @@ describe("a scripted run with user commands", () => {
       { at: seconds(7), command: { kind: "setMode", mode: "synchronous" } },
       { at: seconds(8), command: { kind: "crash", replicaId: r2 } },
     ];
-    const session = await openPausedSession(
-      markAllScripted({ modelVersion: MODEL_VERSION, config, commands: steps }),
-      seconds(5),
-    );
+    const session = await openPausedSession(markAllScripted({ config, commands: steps }), seconds(5));
     await session.command({ kind: "setMode", mode: "asynchronous" });
     await session.runTo(micros(seconds(8) + 1));
     const { events, replicas, config: now } = await session.pull();

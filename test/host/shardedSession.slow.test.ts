@@ -7,7 +7,6 @@ import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { ShardHostFactory } from "../../src/host/shardHosts.ts";
 import { replay } from "../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { describeTimelineMark } from "../../src/view/narration/shards/shardedEventText.ts";
@@ -21,7 +20,7 @@ import { ChannelProvider } from "./channelProvider.ts";
 
 const cluster = { ...DEFAULT_CLUSTER, processingCost: millis(1) };
 const config = shardedTestConfig(6, { count: 3, machines: 4 }, { cluster, workload: { writesPerSecond: 20 } });
-const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+const inputs = { config, commands: [] };
 
 const places: readonly (readonly [string, ShardHostFactory])[] = [
   ["in the calling thread", () => new InlineHost()],

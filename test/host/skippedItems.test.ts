@@ -4,7 +4,7 @@ import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
+import type { SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { isMissedByIndex } from "../../src/view/store/search/searchTable.ts";
 import { InlineHost } from "../support/inlineHost.ts";
@@ -49,7 +49,7 @@ it("reports items as skipped only if the index missed them", async () => {
     workload: { ...base.workload, writesPerSecond: 20 },
   };
   const paused = { at: seconds(2), command: { kind: "pause", replicaId: replicaId(3) } } as const;
-  await session.open({ modelVersion: MODEL_VERSION, config, commands: [paused] }, seconds(8));
+  await session.open({ config, commands: [paused] }, seconds(8));
   await session.pause();
   const { absent, held, skipped } = await leftOut(session);
   // r3 was paused for six seconds and uses exact search, so each omitted item is either missing or displaced.

@@ -5,7 +5,6 @@ import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { buildSearchTable, isAnswerWrong, summarizeSearchFaults } from "../../src/view/store/search/searchTable.ts";
 import { InlineHost } from "../support/inlineHost.ts";
@@ -19,7 +18,7 @@ it.each([7, 47])("replicas with unacknowledged writes still have full recall, se
     workload: { ...base.workload, writesPerSecond: 40 },
   } as const;
   const crash = { at: seconds(2), command: { kind: "crash", replicaId: replicaId(3) } } as const;
-  await session.open({ modelVersion: MODEL_VERSION, config, commands: [crash] }, seconds(9));
+  await session.open({ config, commands: [crash] }, seconds(9));
   await session.pause();
   const { recalls } = await session.pull();
   for (const { at, recall } of recalls) if (at > seconds(4)) expect(recall).toEqual([1, 1, Number.NaN]);

@@ -12,7 +12,6 @@ import { ReplicaWorkers } from "../../src/host/replicaWorkers.ts";
 import { NO_TIMEOUT } from "../../src/host/rpcConnection.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../src/model/protocol/replication/replicaContents.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
@@ -286,7 +285,7 @@ describe("a sharded cluster", () => {
 
   it("uses one worker per machine, survives a failed script load and matches a replay", async () => {
     const config = shardedTestConfig(3, { count: 4, machines: 4 });
-    const inputs: RunInputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+    const inputs: RunInputs = { config, commands: [] };
     live.loseNext("m2");
     const session = await openSession({ inputs, at: seconds(1), startsPlaying: false });
     onTestFinished(() => session.close());

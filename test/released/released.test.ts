@@ -1,5 +1,5 @@
-// Checks that links, files and saved runs from earlier releases still open with the same run hash. Never edit these
-// fixtures; each release adds its own.
+// Checks that links, files and saved runs from earlier releases still open. `outcomes.slow.test.ts` covers those whose
+// run hash has changed. Never edit these fixtures; each release adds its own.
 import "fake-indexeddb/auto";
 import { openDB } from "idb";
 import { describe, expect, it } from "vitest";
@@ -7,19 +7,20 @@ import { seconds } from "../../src/base/units.ts";
 import { evaluateReport } from "../../src/cli/evaluateReport.ts";
 import { findScenario } from "../../src/cli/findScenario.ts";
 import { runScenario } from "../../src/cli/headless.ts";
+import { parseScenario, run as runInLibrary } from "../../src/cli/library.ts";
+import { findMatchingPreset } from "../../src/data/scenarios/databases/presetConfig.ts";
 import { readSimOptions } from "../../src/cli/simOptions.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { registerLoadedTable } from "../../src/data/datasets/loadedDatasets.ts";
 import { readDataFile } from "../../src/data/importing/dataFile.ts";
 import { readLink } from "../../src/data/link/link.ts";
-import type { LinkResult, RunContent } from "../../src/data/link/runContent.ts";
+import type { RunContent } from "../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../src/data/link/runDocument.ts";
 import { scenarioToInputs } from "../../src/data/scenarios/exportScenario.ts";
 import { parseScenarioText } from "../../src/data/scenarios/parsing/scenarioText.ts";
 import { scenarioDataFile } from "../../src/data/scenarios/requiredDataFile.ts";
 import type { Run } from "../../src/model/cluster/run.ts";
 import { replay } from "../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { type RunInputs, type SeekDestination, totalEvents } from "../../src/model/protocol/session.ts";
 import { RunStorage } from "../../src/view/storage/runStorage.ts";
 import { compileTestScenario } from "../cli/scenarioHelpers.ts";
@@ -32,12 +33,9 @@ import model10 from "./model-10.json";
 import model11 from "./model-11.json";
 import model12 from "./model-12.json";
 import ownVectors from "./own-vectors.json";
+import renewed from "./renewed.json";
+import { contentOf } from "./storedRuns.ts";
 import windows1252 from "./windows-1252.json";
-
-function contentOf(result: LinkResult): RunContent {
-  if (!result.ok) throw new Error(result.problem);
-  return result.content;
-}
 
 function runAt(inputs: RunInputs, to: SeekDestination): Run {
   return replay(inputs, datasetByName(inputs.config.workload.dataset), to);
@@ -61,14 +59,13 @@ async function scenarioIn(path: string) {
 }
 
 describe("links", () => {
-  it.each(links)("of model $model: $does", ({ model, link, time, replicas, runHash, branches }) => {
+  it.each(links)("of model $model: $does", ({ does, link, time, replicas, runHash, branches }) => {
     const content = contentOf(readLink(link.replace("/#", "")));
     const { inputs, moment } = content;
-    expect(inputs.modelVersion).toBe(model);
     expect(shown(moment.at)).toBe(time);
     expect(inputs.config.cluster.replicaCount).toBe(replicas);
     expect(moment.hash).toBe(runHash);
-    expect(hashOf(content)).toBe(runHash);
+    expect(hashOf(content) !== runHash).toBe(`link ${does}` in renewed["links.json"]);
     const others = content.branches.map((branch) => ({
       name: branch.name,
       time: shown(branch.at),
@@ -79,20 +76,29 @@ describe("links", () => {
   });
 });
 
-describe.each(model7)("a model 7 run with $has", ({ link, file, scripted, runHash }) => {
-  it("keeps its hash as a link, and after it is saved again", () => {
-    const content = contentOf(readLink(link));
-    expect(hashOf(content)).toBe(runHash);
-    expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
+describe.each(model7)("a model 7 run with $has", ({ has, file, scripted }) => {
+  const isRenewed = `link ${has}` in renewed["model-7.json"];
+
+  it("has today's defaults as a link that a script built without them", () => {
+    const { run } = JSON.parse(scripted.document);
+    const content = contentOf(parseRunDocument(scripted.document));
+    expect(content.inputs.config).toEqual(compileTestScenario({ ...run, inclusive: undefined }).config);
+    expect(hashOf(content) !== scripted.runHash).toBe(isRenewed);
   });
 
-  it("keeps its hash as a link that a script built without the default options", () => {
-    expect(hashOf(contentOf(parseRunDocument(scripted.document)))).toBe(scripted.runHash);
+  it("tells the library's user if its exported file has another history", () => {
+    const notices = runInLibrary(parseScenario(file)).warnings.filter((warning) => warning.includes("older model"));
+    expect(notices).toEqual(isRenewed ? [expect.stringContaining("its history now differs")] : []);
   });
+});
 
-  it("keeps its hash as an exported file", () => {
-    expect(runScenario(compileTestScenario(JSON.parse(file))).report.runHash).toBe(runHash);
-  });
+it("an upgraded run of a preset still matches that preset", () => {
+  const matches = model10.flatMap(({ link, file }) =>
+    [contentOf(readLink(link)).inputs, compileTestScenario(JSON.parse(file))].map(
+      ({ config }) => findMatchingPreset(config)?.name,
+    ),
+  );
+  expect(matches).toEqual(model10.flatMap(({ name }) => [name, name]));
 });
 
 describe.each([
@@ -100,10 +106,9 @@ describe.each([
   ...model10.map((run) => ({ model: 10, ...run })),
   ...model11.map((run) => ({ model: 11, ...run })),
   ...model12.map((run) => ({ model: 12, ...run })),
-])("the model $model run $name", ({ model, link, file, runHash }) => {
+])("the model $model run $name", ({ link, file, runHash }) => {
   it("keeps its hash as a link, and after it is saved again", () => {
     const content = contentOf(readLink(link));
-    expect(content.inputs.modelVersion).toBe(model);
     expect(hashOf(content)).toBe(runHash);
     expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
   });
@@ -144,7 +149,7 @@ it.each(ownVectors)("a model 5 run whose vector file needs legacy parsing: $has"
   registerLoadedTable(read.table);
   const inputs = scenarioToInputs(scenario.value);
   if (!inputs.ok) throw new Error(inputs.problem);
-  expect(runAt({ ...inputs.value, modelVersion: MODEL_VERSION }, seconds(1)).hash()).toBe(run.runHash);
+  expect(runAt({ ...inputs.value }, seconds(1)).hash()).toBe(run.runHash);
 });
 
 describe("a Windows-1252 vector file", () => {

@@ -1,6 +1,5 @@
 // Turns the options of a scenario file into the inputs of a run.
 import { checkScenario, compileScenario, type ScenarioRun } from "../../src/data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 
 /** Throws the validation message if the scenario is invalid. */
@@ -13,5 +12,5 @@ export function compileRun(options: object): ScenarioRun {
 
 export function compileInputs(options: object): RunInputs {
   const { config, commands } = compileRun(options);
-  return { modelVersion: MODEL_VERSION, config, commands };
+  return { config, commands };
 }

@@ -5,7 +5,6 @@
 
 import { type Micros, micros, ZERO } from "../../src/base/units.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { Chronicle, Explanation, WhyQuestion } from "../../src/model/protocol/events/chronicle.ts";
 import type { CauseSearchState, OutcomeEvent } from "../../src/model/protocol/events/outcomeCauses.ts";
 import type { ItemSteps, ItemStepsQuestion } from "../../src/model/protocol/following/itemSteps.ts";
@@ -111,7 +110,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
   }
 
   inputs(): Promise<{ readonly inputs: RunInputs; readonly at: Micros }> {
-    const inputs = { modelVersion: MODEL_VERSION, config: this.#frame.config, commands: [] };
+    const inputs = { config: this.#frame.config, commands: [] };
     return Promise.resolve({ inputs, at: this.#frame.virtualNow });
   }
 

@@ -6,11 +6,13 @@ import { runTrial } from "../../src/drill/runTrial.ts";
 import { createCompareApi } from "../../src/host/compareService.ts";
 import { WorkerPool } from "../../src/host/workerPool.ts";
 import { computeExerciseOutcome } from "../../src/model/history/exerciseOutcome.ts";
+import { replay } from "../../src/model/history/replay.ts";
 import { planScenes } from "../../src/model/history/scenePlan.ts";
 import type { OpenComparison } from "../../src/model/protocol/comparison.ts";
 import type { MeasureExercises } from "../../src/model/protocol/lessons/classExercise.ts";
 import type { PlanLessons, PlanScenes } from "../../src/model/protocol/lessons/lessonScenes.ts";
 import type { JudgePuzzle } from "../../src/model/protocol/lessons/puzzle.ts";
+import type { RunInputs, RunMoment } from "../../src/model/protocol/session.ts";
 import type { MeasureCapacities } from "../../src/model/protocol/shards/shardingCapacity.ts";
 import { evaluatePuzzle } from "../../src/model/report/puzzleOutcome.ts";
 import { measureCapacity } from "../../src/model/shards/measureCapacity.ts";
@@ -74,6 +76,8 @@ export const inlineServices = {
   measureCapacities: measureScalingInline,
   measureExercises: measureExercisesInline,
   judgePuzzle: judgePuzzleInline,
+  computeHashAt: async (inputs: RunInputs, moment: RunMoment) =>
+    replay(inputs, datasetByName(inputs.config.workload.dataset), moment).hash(),
   readFileInWorker: readFileInline,
   embeddingService: createInlineEmbedding(),
 };

@@ -4,7 +4,6 @@ import { micros } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { embedQuery } from "../../src/data/datasets/embedQuery.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 
@@ -49,5 +48,5 @@ export function lessonRun(): RunInputs {
     { kind: "setMode", mode: "quorum" },
   ];
   const commands = actions.map((command, at) => ({ at: micros(5_123_457 + at * 8_703_911), command }));
-  return { modelVersion: MODEL_VERSION, config: defaultRun(47), commands };
+  return { config: defaultRun(47), commands };
 }

@@ -46,6 +46,7 @@ export async function renderPart(part: ReactNode, options: RenderOptions = {}) {
     measureCapacities: options.measureCapacities ?? refuseService,
     measureExercises: options.measureExercises ?? refuseService,
     judgePuzzle: options.judgePuzzle ?? refuseService,
+    computeHashAt: options.computeHashAt ?? refuseService,
     readFileInWorker: options.readFileInWorker ?? refuseService,
     embeddingService: options.embeddingService ?? {
       findModelProblem: refuseService,

@@ -68,8 +68,6 @@ export function aFollower(parts: ReplicaParts): ReplicaState {
     replicaCount: replicas,
     writeQuorum: Math.floor(replicas / 2) + 1,
     readQuorum: Math.floor(replicas / 2) + 1,
-    // Send one snapshot chunk at a time, which is easier to follow. The membership tests cover pipelining.
-    copying: undefined,
     ...parts.cluster,
     rules: { ...DEFAULT_RULES, ...parts.rules },
   };

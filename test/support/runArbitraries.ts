@@ -11,7 +11,7 @@ import {
   RULE_NAMES,
 } from "../../src/data/scenarios/parsing/modelNames.ts";
 import type { Command, RandomFault, SelectorCommand, WriteDraft } from "../../src/model/protocol/commands.ts";
-import { type LinkQuality, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import type { LinkQuality, RunConfig } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_RULES } from "../../src/model/protocol/config/defaults.ts";
 import { isSetting, partsOf } from "../../src/model/protocol/config/settingParts.ts";
 import type { UntargetedCommand } from "../../src/model/protocol/faults/faultTable.ts";
@@ -324,7 +324,6 @@ export const anyConfig: fc.Arbitrary<RunConfig> = fc.record({
 export const anyInputs: fc.Arbitrary<RunInputs> = fc
   .tuple(anyConfig, fc.array(fc.tuple(span(0, 600_000_000), anyCommand), { maxLength: 12 }))
   .map(([config, timed]) => ({
-    modelVersion: MODEL_VERSION,
     config,
     commands: timed.map(([at, command]) => ({ at, command })).sort((a, b) => a.at - b.at),
   }));

@@ -5,7 +5,6 @@ import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { createRun, replay } from "../../src/model/history/replay.ts";
 import { addObserver } from "../../src/model/observers/combineObservers.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
 import { ShardedRun } from "../../src/model/shards/shardedRun.ts";
@@ -36,7 +35,7 @@ export class WatchedScenario {
     const { run } = this;
     const { config, commands, until } = this.#scenario;
     for (let at = addTime(ZERO, interval); at <= until; at = addTime(at, interval)) {
-      replay({ modelVersion: MODEL_VERSION, config, commands }, this.#dataset, at, run);
+      replay({ config, commands }, this.#dataset, at, run);
       if (run instanceof InlineRun) yield captureRunFrame(run);
       else if (run instanceof ShardedRun) yield captureShardedFrame(run);
     }

@@ -3,7 +3,6 @@ import { expect, it, vi } from "vitest";
 import { assertDefined } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
-import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { INITIAL_HOLDINGS_CURSOR, REPLICA_ITEM_STATES } from "../../src/model/protocol/replication/replicaContents.ts";
 import { describeSearchQuality } from "../../src/view/narration/search/clientSearchText.ts";
 import { getProductNote } from "../../src/view/narration/search/productNotes.ts";
@@ -42,7 +41,7 @@ function createInputs(readPolicy = "any") {
     ],
     until: "8s",
   });
-  return { config, commands, modelVersion: MODEL_VERSION };
+  return { config, commands };
 }
 
 it.each([

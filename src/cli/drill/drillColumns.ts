@@ -29,12 +29,12 @@ function applySettings(
   setup: ClusterSetup,
   settings: readonly SweptSetting[],
   origin: readonly string[],
-): ClusterSetup {
+): Pick<InputCluster, "setup" | "warnings"> {
   const file = scenarioOfSetup(setup);
   const addsWorkload = settings.some(({ key }) => key.startsWith("workload."));
   const changed = applySweptSettings(addsWorkload ? withWorkloadSection(file) : file, settings);
   const checkResult = changed.ok ? checkSetup(changed.value) : changed;
-  if (checkResult.ok) return checkResult.value;
+  if (checkResult.ok) return { setup: checkResult.value, warnings: changed.ok ? changed.warnings : [] };
   const flags = settings.map(({ key, value }) => `--set ${key}=${formatSweptValue(value)}`);
   throw new InputError(`${[...origin, ...flags].join(" ")}: ${checkResult.problem}`);
 }
@@ -65,19 +65,20 @@ export function buildDrillClusters({
   scenario,
   presets,
   combinations,
-}: DrillRequest): readonly (InputCluster & ClusterOrigin)[] {
+}: Pick<DrillRequest, "scenario" | "presets" | "combinations">): readonly (InputCluster & ClusterOrigin)[] {
   const base = readCluster(scenario);
   const hasOwnTitle = base.name !== nameSetup(base.setup) && presets.length === 0 && combinations.length === 1;
   const clusters = (presets.length === 0 ? [undefined] : presets).flatMap((preset) => {
     const start = preset === undefined ? { setup: base.setup, warnings: [] } : replacePreset(base.setup, preset);
     const origin = [scenario ?? [], preset === undefined ? [] : `--preset ${preset.name}`].flat();
-    const setups = combinations.map((settings) => applySettings(start.setup, settings, origin));
+    const columns = combinations.map((settings) => applySettings(start.setup, settings, origin));
+    const setups = columns.map(({ setup }) => setup);
     return nameCombinations(setups, combinations).map((name, index) => ({
       name: hasOwnTitle ? base.name : name,
       setup: assertDefined(setups[index], "a setup"),
       start: start.setup,
       flags: assertDefined(combinations[index], "a combination"),
-      warnings: [...base.warnings, ...start.warnings],
+      warnings: [...base.warnings, ...start.warnings, ...assertDefined(columns[index], "a column").warnings],
     }));
   });
   return numberRepeatedNames(clusters);

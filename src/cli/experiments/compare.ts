@@ -158,7 +158,7 @@ async function open(name: string | undefined, combinations: Combinations): Promi
     if (!changed.ok) throw new InputError(`${name} with these settings: ${changed.problem}`);
     checkSameTexts(scenarioFile.value, changed.value);
     // Compiling here rejects incompatible settings before any trial runs.
-    for (const warning of new Set(compileForSeed(changed.value, 0).warnings)) {
+    for (const warning of new Set([...changed.warnings, ...compileForSeed(changed.value, 0).warnings])) {
       caseWarnings.push({ label: assertDefined(reportedCases[index], "a case").label, text: warning });
     }
     feedText(inputs, serialiseInputs(changed.value));

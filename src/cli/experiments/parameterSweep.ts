@@ -4,11 +4,11 @@ import { PRESETS } from "../../data/databases/presets.ts";
 import { applySettings, isByHash, type SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 import { listSettingNames } from "../../data/scenarios/databases/settingNames.ts";
 import { AssignmentError, findSettingName } from "../../data/scenarios/databases/settingOverrides.ts";
-import { currentSpelling, otherSpellingAt } from "../../data/scenarios/parsing/aliases.ts";
-import type { ScenarioResult } from "../../data/scenarios/scenario.ts";
+import type { CheckedScenario } from "../../data/scenarios/scenario.ts";
 import { formatJsonSchema, type ScenarioFile } from "../../data/scenarios/schema.ts";
 import { formatSuggestion, suggestWord } from "../../data/scenarios/validation/didYouMean.ts";
 import { findSynonym } from "../../data/scenarios/validation/synonyms.ts";
+import { isDeletedOption, upgradeOptionPath } from "../../data/upgrade/upgradeScenario.ts";
 import { InputError } from "../exit.ts";
 import { invalidFlagError } from "../flags.ts";
 
@@ -17,6 +17,7 @@ const FORBIDDEN_OPTIONS: ReadonlyMap<string, string> = new Map([
   ["seed", "use --seed and --seeds instead"],
   ["format", "it identifies the file format"],
   ["version", "it identifies the file format"],
+  ["model", "it names the model that wrote the file"],
 ]);
 
 function jsonOr<Value>(text: string, fallback: () => Value): Value {
@@ -73,7 +74,7 @@ function checkKey(key: string): void {
         throw new InputError(
           `--set ${key}: unknown option or database setting. Most Helm values are not simulated. Set "nodes" to the number of pods; "drill --help" lists the other settings.`,
         );
-      const optionNames = [...properties.keys()].filter((option) => currentSpelling(option) === option);
+      const optionNames = [...properties.keys()];
       throw new InputError(`--set ${key}: unknown option; ${parentName} has ${optionNames.join(", ")}${suggestion}`);
     }
     schema = properties.get(name);
@@ -90,15 +91,15 @@ function readSetting(text: string): readonly SweptSetting[] {
   if (!/^[\w-]+(\.[\w-]+)*$/.test(key) || values === "") {
     throw invalidFlagError("set", "must be a scenario option and its values, as in cluster.writeQuorum=1,2,3", text);
   }
-  if (findSettingName(key) === undefined) checkKey(key);
-  return parseValues(values).map((value) => ({ key, value }));
+  const settings = parseValues(values).map((value) => ({ key, value }));
+  const isDeleted = settings.every(({ value }) => isDeletedOption(key.split("."), value));
+  if (!isDeleted && findSettingName(key) === undefined) checkKey(upgradeOptionPath(key));
+  return settings;
 }
 
 /** The same name for both spellings of an option. */
 export function identifyOption(key: string): string {
-  return otherSpellingAt(key.split(".")) === undefined
-    ? (findSettingName(key) ?? key)
-    : key.replace(/\w+$/, (lastSegment) => currentSpelling(lastSegment));
+  return findSettingName(key) ?? upgradeOptionPath(key);
 }
 
 /** Throws if two flags set the same option, in either spelling. */
@@ -149,10 +150,7 @@ export function expandCombinations(sets: readonly string[], limit: number): read
 }
 
 /** Applies the flags' settings and validates the result. Throws for a setting that cannot be applied at all. */
-export function applySweptSettings(
-  file: ScenarioFile,
-  settings: readonly SweptSetting[],
-): ScenarioResult<ScenarioFile> {
+export function applySweptSettings(file: ScenarioFile, settings: readonly SweptSetting[]): CheckedScenario {
   try {
     return applySettings(file, settings);
   } catch (error) {

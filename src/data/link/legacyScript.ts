@@ -22,9 +22,9 @@ function commandSignatures(inputs: RunInputs): readonly string[] {
 }
 
 /** Marks the commands that match the built-in lesson's script. The rest came from the user. */
-export function markLegacyScript(inputs: RunInputs, lesson: string | undefined): RunInputs {
-  if (lesson === undefined || inputs.modelVersion >= FIRST_MODEL_WITH_SCRIPT_MARKS) return inputs;
-  // The document was upgraded before, and then saved again.
+export function markLegacyScript(inputs: RunInputs, lesson: string | undefined, model: number): RunInputs {
+  if (lesson === undefined || model >= FIRST_MODEL_WITH_SCRIPT_MARKS) return inputs;
+  // An earlier release has marked the script, and saved the document with its first model.
   if (inputs.commands.some(({ script }) => script === true)) return inputs;
   const builtIn = loadBuiltInScenario(lesson, inputs.config.seed);
   if (!builtIn.ok) return inputs;

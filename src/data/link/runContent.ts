@@ -22,6 +22,8 @@ export interface SavedBranch {
 export interface RunContent {
   readonly inputs: RunInputs;
   readonly moment: RunMoment;
+  /** True if the run was read from a document of an older model, which also computed `moment`. */
+  readonly isFromOlderModel?: boolean | undefined;
   /** Autosaves only: the furthest time that the run had reached, if the user had rewound. */
   readonly furthestAt?: Micros | undefined;
   /** Virtual seconds per real second. */

@@ -1,7 +1,7 @@
 /** The JSON document inside a link or an autosave: a scenario file and the state of the page. */
 
 import * as z from "zod/mini";
-import { micros } from "../../base/units.ts";
+import { type Micros, micros } from "../../base/units.ts";
 import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import { MAX_BRANCHES, type RunInputs } from "../../model/protocol/session.ts";
@@ -9,7 +9,6 @@ import { parseDuration, serializeDuration } from "../formats/duration.ts";
 import { CHOICE_ORDER, upgradeGuesses } from "../lessons/choiceOrder.ts";
 import { actionCodec } from "../scenarios/actions/actionSchema.ts";
 import { commandsToActions } from "../scenarios/actions/commandsToActions.ts";
-import { eraOfModel, omitImpliedOptions } from "../scenarios/config/legacyDefaults.ts";
 import { encodeRunConfig, inputsDigest, runToScenario, scenarioToInputs } from "../scenarios/exportScenario.ts";
 import { decodeLesson, encodeLesson } from "../scenarios/lessons/lessonFile.ts";
 import { moveCount, puzzleFromFile, puzzleShape, puzzleToFile } from "../scenarios/lessons/puzzleFile.ts";
@@ -27,6 +26,7 @@ import { durationCodec } from "../scenarios/parsing/valueCodecs.ts";
 import { checkScenarioSemantics, type ScenarioResult } from "../scenarios/scenario.ts";
 import { type ScenarioFile, scenarioFileSchema } from "../scenarios/schema.ts";
 import { formatScenarioProblem, problemFromZodIssues } from "../scenarios/validation/scenarioProblem.ts";
+import { upgradeRunDocument } from "../upgrade/upgradeScenario.ts";
 import { markLegacyScript } from "./legacyScript.ts";
 import {
   type LinkResult,
@@ -124,9 +124,14 @@ function commonPrefixLength(a: RunInputs, b: RunInputs): number {
   return mismatch < 0 ? leftActions.length : mismatch;
 }
 
+/** The document names the model for all of its runs. */
+function encodeRun(inputs: RunInputs, at: Micros, speed: number): ScenarioFile {
+  return { ...runToScenario(inputs, { at, speed }), model: undefined };
+}
+
 function branchDocument({ name, inputs, at, modeSwitch }: SavedBranch, openInputs: RunInputs): BranchDocument {
   const header = { name, at: serializeDuration(at), modeSwitch };
-  if (configText(inputs) !== configText(openInputs)) return { ...header, run: runToScenario(inputs, { at, speed: 1 }) };
+  if (configText(inputs) !== configText(openInputs)) return { ...header, run: encodeRun(inputs, at, 1) };
   const shares = commonPrefixLength(openInputs, inputs);
   return { ...header, shares, actions: commandsToActions(inputs.commands.slice(shares), inputs.config) };
 }
@@ -164,9 +169,9 @@ export function serializeRunDocument(content: RunContent): string {
   const { furthestAt, lessonDefinition, scene, parentLesson, puzzle } = content;
   const fullDocument: LinkDocument = {
     version: DOCUMENT_VERSION,
-    model: inputs.modelVersion,
+    model: MODEL_VERSION,
     run: {
-      ...omitImpliedOptions(runToScenario(inputs, { at: moment.at, speed }), inputs.modelVersion),
+      ...encodeRun(inputs, moment.at, speed),
       ...(lessonDefinition === undefined ? {} : encodeLesson(lessonDefinition, inputs.config.shards !== undefined)),
     },
     events: moment.eventCount,
@@ -204,11 +209,11 @@ export function roundTripsExactly({ inputs, moment, speed }: RunContent): boolea
 function decodeRun(file: ScenarioFile, { model, lesson }: LinkDocument): ScenarioResult<RunInputs> {
   const repeatedIndex = (file.actions ?? []).findIndex(({ every, for: duration }) => (every ?? duration) !== undefined);
   if (repeatedIndex >= 0) return { ok: false, problem: `actions[${repeatedIndex}]: must happen once` };
-  const checkedScenario = checkScenarioSemantics(file, eraOfModel(model));
+  const checkedScenario = checkScenarioSemantics(file);
   const inputsResult = checkedScenario.ok ? scenarioToInputs(checkedScenario.value) : checkedScenario;
   if (!inputsResult.ok) return inputsResult;
   const { config, commands } = inputsResult.value;
-  return { ok: true, value: markLegacyScript({ modelVersion: model, config, commands }, lesson) };
+  return { ok: true, value: markLegacyScript({ config, commands }, lesson, model) };
 }
 
 function decodeBranch(entry: BranchDocument, source: LinkDocument): ScenarioResult<SavedBranch> {
@@ -255,6 +260,7 @@ function decodeContent(source: LinkDocument): LinkResult {
     content: {
       inputs: inputs.value,
       moment: position,
+      ...(source.model < MODEL_VERSION && { isFromOlderModel: true }),
       ...(reached === undefined ? {} : { furthestAt: parseDuration(reached) }),
       speed,
       isPlaying: playing,
@@ -284,7 +290,10 @@ export function parseRunDocument(text: string): LinkResult {
   }
   const versionError = newerVersionError(json);
   if (versionError !== undefined) return { ok: false, fault: "newer", problem: versionError };
-  const parsed = document.safeParse(json, { reportInput: false });
-  if (!parsed.success) return invalidRun(formatScenarioProblem(problemFromZodIssues(json, parsed.error.issues)));
+  const upgraded = upgradeRunDocument(json);
+  if (!upgraded.ok) return invalidRun(upgraded.problem);
+  const parsed = document.safeParse(upgraded.value, { reportInput: false });
+  if (!parsed.success)
+    return invalidRun(formatScenarioProblem(problemFromZodIssues(upgraded.value, parsed.error.issues)));
   return decodeContent(parsed.data);
 }

@@ -4,7 +4,13 @@ import { createHash, feedInteger, type HashText, hashText } from "../../base/has
 import { type Micros, maxTime, ZERO } from "../../base/units.ts";
 import { feedCanonical, feedTimed } from "../../model/cluster/hashInput.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
-import type { ClusterConfig, NetworkConfig, RunConfig, WorkloadConfig } from "../../model/protocol/config/config.ts";
+import {
+  type ClusterConfig,
+  MODEL_VERSION,
+  type NetworkConfig,
+  type RunConfig,
+  type WorkloadConfig,
+} from "../../model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../model/protocol/config/defaults.ts";
 import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
@@ -12,7 +18,6 @@ import { parseDuration, serializeDuration } from "../formats/duration.ts";
 import { commandsToActions } from "./actions/commandsToActions.ts";
 import { clusterCodec as clusterForm } from "./config/clusterSchema.ts";
 import { scenarioEndTime } from "./config/defaults.ts";
-import { ALWAYS_WRITTEN_OPTIONS } from "./config/legacyDefaults.ts";
 import { explicitLinkQuality, network as networkForm } from "./config/networkSchema.ts";
 import { workloadCodec as workloadForm } from "./config/workloadSchema.ts";
 import { MACHINE_NAME } from "./controller/controllerOptions.ts";
@@ -36,20 +41,9 @@ interface ExportMetadata {
 function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]> {
   const majority = defaultQuorumSize(config.replicaCount);
   const defaultOptions = clusterForm.write({ ...DEFAULT_CLUSTER, writeQuorum: majority, readQuorum: majority });
-  const { quorumCheck = "silence", copying = "repeated", visitTime = ZERO } = config;
-  const { recovery = "waitForLeader", rollingRestart = "unchecked", membershipChecks = "partial" } = config;
-  const { restartQuorum = "countOnly", wipedLeader = "stalls", siblingLookup = "newerOnly" } = config;
-  return {
-    ...omitDefaults(clusterForm.write({ ...config, visitTime }), defaultOptions),
-    quorumCheck,
-    copying,
-    recovery,
-    rollingRestart,
-    restartQuorum,
-    wipedLeader,
-    siblingLookup,
-    membershipChecks,
-  };
+  // No cost must be written too, because the default follows from `scanTime`.
+  const { visitTime = ZERO } = config;
+  return omitDefaults(clusterForm.write({ ...config, visitTime }), defaultOptions);
 }
 
 /** With shards, the controller's members run on machines, which the codec names like replicas. */
@@ -86,42 +80,29 @@ function networkFile(config: NetworkConfig): NonNullable<ScenarioFile["network"]
   return changed.latencyByClass === undefined ? changed : { ...changed, latency: allOptions.latency };
 }
 
-function encodeFullWorkload(config: WorkloadConfig): WorkloadFile {
-  const {
-    embedding = "onlyLetters",
-    findLeaderAfter = ZERO,
-    leaderProbes = "whenOverdue",
-    readFailover = "once",
-    onLateReply = "stopAvoiding",
-  } = config;
-  return workloadForm.write({ ...config, embedding, findLeaderAfter, leaderProbes, readFailover, onLateReply });
+function encodeFullWorkload({ embedding, findLeaderAfter = ZERO, ...config }: WorkloadConfig): WorkloadFile {
+  return workloadForm.write({ ...config, embedding: embedding ?? "onlyLetters", findLeaderAfter });
 }
 
-/** Encodes `workload`. Options with a legacy default are always written. */
+/** Encodes `workload`, omitting defaults. */
 function workloadFile(config: WorkloadConfig): WorkloadFile {
   const allOptions = encodeFullWorkload(config);
   const changed = omitDefaults(allOptions, encodeFullWorkload(DEFAULT_WORKLOAD));
-  // All three rates are written, because a missing rate in a `workload` means zero.
-  const { writesPerSecond, readsPerSecond, searchesPerSecond } = config;
-  const requiredOptions = Object.fromEntries(ALWAYS_WRITTEN_OPTIONS.map((key) => [key, allOptions[key]]));
-  return { ...changed, writesPerSecond, readsPerSecond, searchesPerSecond, ...requiredOptions };
+  // These are always written, because their defaults in a file differ from those in `DEFAULT_WORKLOAD`.
+  const { writesPerSecond, readsPerSecond, searchesPerSecond, embedding, hedgeAfter, findLeaderAfter } = allOptions;
+  return { ...changed, writesPerSecond, readsPerSecond, searchesPerSecond, embedding, hedgeAfter, findLeaderAfter };
 }
 
 export function encodeRunConfig(
   config: RunConfig,
-): Pick<ScenarioFile, "seed" | "reach" | "clocks" | "faults" | "cluster" | "shards" | "network" | "workload"> {
+): Pick<ScenarioFile, "seed" | "cluster" | "shards" | "network" | "workload"> {
   const { links, ...quality } = networkFile(config.network);
   const machineLinks = links?.map((link) => ({ ...link, from: toMachineName(link.from), to: toMachineName(link.to) }));
   const network = { ...quality, ...(links && { links: config.shards === undefined ? links : machineLinks }) };
   return {
     seed: config.seed,
-    reach: config.reach ?? "wide",
-    clocks: config.clocks ?? "sinceSet",
-    faults: config.faults ?? "apart",
     cluster: config.shards === undefined ? clusterFile(config.cluster) : withMachineNames(clusterFile(config.cluster)),
-    ...(config.shards === undefined
-      ? {}
-      : { shards: shardsForm.write({ ...config.shards, onJoin: config.shards.onJoin ?? "wait" }) }),
+    ...(config.shards === undefined ? {} : { shards: shardsForm.write(config.shards) }),
     ...(Object.keys(network).length > 0 ? { network } : {}),
     workload: workloadFile(config.workload),
   };
@@ -139,6 +120,7 @@ export function runToScenario(
   return {
     format: SCENARIO_FORMAT,
     version: SCENARIO_VERSION,
+    model: MODEL_VERSION,
     ...(title === undefined || title === "" ? {} : { title }),
     ...encodeRunConfig(config),
     view: { at: until, speed },
@@ -155,7 +137,7 @@ export function latestCommandTime(commands: readonly Pick<TimedCommand, "at">[],
 }
 
 /** Digest of a run's configuration and commands. Two runs with the same digest have the same history. */
-export function inputsDigest({ config, commands }: Pick<RunInputs, "config" | "commands">): HashText {
+export function inputsDigest({ config, commands }: RunInputs): HashText {
   const hash = createHash();
   feedCanonical(hash, config);
   for (const timedCommand of commands) feedTimed(hash, timedCommand);
@@ -163,7 +145,7 @@ export function inputsDigest({ config, commands }: Pick<RunInputs, "config" | "c
   return hashText(hash);
 }
 
-export function scenarioToInputs(file: ScenarioFile): ScenarioResult<Pick<RunInputs, "config" | "commands">> {
+export function scenarioToInputs(file: ScenarioFile): ScenarioResult<RunInputs> {
   const times = (file.actions ?? []).map(({ at }) => ({ at: at === undefined ? ZERO : parseDuration(at) }));
   return compileScenario(
     { ...file, inclusive: true },

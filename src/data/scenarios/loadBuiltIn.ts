@@ -1,5 +1,3 @@
-/** Compiles built-in scenarios into run inputs. */
-import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { figureNames } from "../figures/figures.ts";
 import { markAllScripted } from "./actions/scriptedCommands.ts";
@@ -23,6 +21,6 @@ export function loadBuiltInScenario(name: string, seed?: number): ScenarioResult
   const compiled = checkedScenario.ok ? compileScenario(checkedScenario.value, { seed }) : checkedScenario;
   if (!compiled.ok) return compiled;
   const { title, about, view, config, commands } = compiled.value;
-  const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
+  const inputs = markAllScripted({ config, commands });
   return { ok: true, value: { name, title, about, view, inputs } };
 }

@@ -55,7 +55,7 @@ function sizeOf({ rows, dimension }: RequiredDataset): string | undefined {
   return rows === undefined || dimension === undefined ? undefined : `${rows} x ${dimension}`;
 }
 
-/** True if `data` comes from the wanted file: by the digest of its bytes, or in legacy runs by its name and size. */
+/** True if `data` comes from the wanted file: by the digest of its bytes, or without one by its name and size. */
 function isSameFile(required: RequiredDataset, data: RequiredDataset): boolean {
   if (required.fileDigest !== undefined) return required.fileDigest === data.fileDigest;
   return required.bytes === data.bytes && required.file === data.file;

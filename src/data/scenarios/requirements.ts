@@ -7,8 +7,7 @@ import { toMillis, toSeconds } from "../../base/units.ts";
 import type { MetricUnit, Requirement } from "../../model/protocol/guarantees/requirement.ts";
 import { VERDICT_NAMES } from "../../model/protocol/guarantees/verdict.ts";
 import { durationTextProblem, parseDuration } from "../formats/duration.ts";
-import { spellingIn } from "./parsing/aliases.ts";
-import { aliasedField, objectCodec } from "./parsing/codecs.ts";
+import { objectCodec, renamedField } from "./parsing/codecs.ts";
 import { listSchema, oneOf } from "./parsing/validators.ts";
 import { reportMetricUnit, resolveMetric, type TopologySize } from "./reportMetrics.ts";
 import { nearestWord } from "./validation/didYouMean.ts";
@@ -25,7 +24,7 @@ const boundSchema = z.optional(
 );
 
 const limit = objectCodec(
-  { ...aliasedField("max", boundSchema), ...aliasedField("min", boundSchema) },
+  { max: renamedField("most", boundSchema), min: renamedField("least", boundSchema) },
   'must be a limit such as { "max": 1 }',
 );
 
@@ -77,11 +76,10 @@ function limitProblem(
     return problemAt(path, `the limit ${VALUE_PLACEHOLDER} is empty. Add "max" or "min".`, bounds);
   }
   if ((least ?? 0) <= (most ?? Number.POSITIVE_INFINITY)) return undefined;
-  const [min, max] = [spellingIn(bounds, "min"), spellingIn(bounds, "max")];
   return problemAt(
-    [...path, min],
-    `${VALUE_PLACEHOLDER} is greater than "${max}". Lower "${min}" or raise "${max}".`,
-    limit.read(bounds).least,
+    [...path, "min"],
+    `${VALUE_PLACEHOLDER} is greater than "max". Lower "min" or raise "max".`,
+    bounds.min,
   );
 }
 

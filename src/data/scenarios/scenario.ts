@@ -6,23 +6,26 @@ import type { HashText } from "../../base/hash.ts";
 import { type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
 import { withAdjustedScript } from "../../model/history/script.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
-import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { MODEL_VERSION, type RunConfig } from "../../model/protocol/config/config.ts";
 import type { RequiredDataset } from "../../model/protocol/dataset.ts";
 import type { Requirement } from "../../model/protocol/guarantees/requirement.ts";
 import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import type { InitialView } from "../../model/protocol/lessons/diagrams.ts";
 import type { LessonMetadata, Scene } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
+import type { RunMoment } from "../../model/protocol/session.ts";
 import { parseDuration, serializeDuration } from "../formats/duration.ts";
+import { upgradeScenario } from "../upgrade/upgradeScenario.ts";
+import { defaultToProcessCrashes } from "./actions/actionSchema.ts";
 import { actionsToCommands } from "./actions/actionsToCommands.ts";
 import { buildRunConfig } from "./config/buildConfig.ts";
-import { scenarioEndTime } from "./config/defaults.ts";
-import { applyEraDefaults, type DefaultsEra, eraOfFile } from "./config/legacyDefaults.ts";
+import { DEFAULT_SEED, scenarioEndTime } from "./config/defaults.ts";
 import { expandSettings } from "./databases/databaseSettings.ts";
 import { expandPreset, formatExpandedProblem, warnAboutPreset } from "./databases/presetOptions.ts";
 import { validateLessonButtons } from "./lessons/lessonButtons.ts";
 import { puzzleFromFile } from "./lessons/puzzleFile.ts";
 import { lessonCodec as lessonForm, sceneCodec } from "./lessons/sceneSchema.ts";
+import type { ParsedWithWarnings } from "./parsing/lenientJson.ts";
 import { describeMissingDataFile, findMissingDataFile } from "./requiredDataFile.ts";
 import { decodeRequirements } from "./requirements.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, scenarioFileSchema as schema } from "./schema.ts";
@@ -58,6 +61,8 @@ export interface Scenario extends ScenarioRun {
   readonly puzzle: Puzzle | undefined;
   /** Warnings about options and actions that do not have their apparent effect. */
   readonly warnings: readonly string[];
+  /** Where the run ended when an older model wrote the file. Undefined for other files, and with another seed or end. */
+  readonly olderEnd: RunMoment | undefined;
 }
 
 export interface ScenarioOverrides {
@@ -79,27 +84,34 @@ function failed(problem: string): { readonly ok: false; readonly problem: string
   return { ok: false, problem };
 }
 
-/** The problem of a file with a newer version, which may also have unknown options. */
+/** A valid file in today's format, with warnings about the options that it lost in the upgrade. */
+export type CheckedScenario = ParsedWithWarnings<ScenarioFile>;
+
+/** The problem of a file from a newer release, which may also have unknown options. */
 function newerVersion(file: unknown): string | undefined {
-  if (typeof file !== "object" || file === null || !("format" in file) || !("version" in file)) return undefined;
-  const { format, version } = file;
-  if (format !== SCENARIO_FORMAT || typeof version !== "number" || version <= SCENARIO_VERSION) return undefined;
-  return `version: the file has version ${version}, but this release reads up to version ${SCENARIO_VERSION}. Update Replicascope.`;
+  if (valueAt(file, ["format"]) !== SCENARIO_FORMAT) return undefined;
+  for (const [key, newest] of Object.entries({ version: SCENARIO_VERSION, model: MODEL_VERSION })) {
+    const value = valueAt(file, [key]);
+    if (typeof value === "number" && value > newest)
+      return `${key}: the file has ${key} ${value}, but this release reads up to ${key} ${newest}. Update Replicascope.`;
+  }
+  return undefined;
 }
 
-/**
- * Validates parsed JSON and applies legacy defaults where needed. If `era` is omitted, it is inferred from the file.
- */
-export function checkScenario(file: unknown, era?: DefaultsEra): ScenarioResult<ScenarioFile> {
-  const versionError = newerVersion(file);
+/** Upgrades and validates parsed JSON. */
+export function checkScenario(json: unknown): CheckedScenario {
+  const versionError = newerVersion(json);
   if (versionError !== undefined) return failed(versionError);
-  const parsed = schema.safeParse(file, { reportInput: false });
-  if (!parsed.success) return failed(formatScenarioProblem(problemFromZodIssues(file, parsed.error.issues)));
-  return checkScenarioSemantics(parsed.data, era);
+  const upgraded = upgradeScenario(json);
+  if (!upgraded.ok) return upgraded;
+  const parsed = schema.safeParse(upgraded.value, { reportInput: false });
+  if (!parsed.success) return failed(formatScenarioProblem(problemFromZodIssues(upgraded.value, parsed.error.issues)));
+  const checked = checkScenarioSemantics(parsed.data);
+  return checked.ok ? { ...checked, warnings: upgraded.warnings } : checked;
 }
 
 /** Checks a scenario file whose options and types are already known to be correct. */
-export function checkScenarioSemantics(file: ScenarioFile, era?: DefaultsEra): ScenarioResult<ScenarioFile> {
+export function checkScenarioSemantics(file: ScenarioFile): ScenarioResult<ScenarioFile> {
   const { file: expandedFile, problem: wrongSetting } = expandSettings(file);
   if (wrongSetting !== undefined) return failed(formatScenarioProblem(wrongSetting));
   const problem = crossValidateScenario(expandPreset(expandedFile), expandedFile.cluster?.preset);
@@ -110,8 +122,8 @@ export function checkScenarioSemantics(file: ScenarioFile, era?: DefaultsEra): S
     );
   }
   // A setting can add shards, and readers of the checked file recognise a sharded cluster by this section.
-  const completeFile = expandedFile.shards === undefined ? file : { ...file, shards: file.shards ?? {} };
-  return { ok: true, value: applyEraDefaults(completeFile, era ?? eraOfFile(file)) };
+  if (expandedFile.shards !== undefined) return { ok: true, value: { ...file, shards: file.shards ?? {} } };
+  return { ok: true, value: file.actions ? { ...file, actions: defaultToProcessCrashes(file.actions) } : file };
 }
 
 /** By default the app opens shortly before the first action, at normal speed. */
@@ -163,6 +175,12 @@ export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides =
     );
   }
   const warnings = [...warnAboutPreset(file), ...scenarioWarnings(file, { config, commands, until, goesOn })];
+  const isAsWritten = choices.until === undefined && config.seed === (file.seed ?? DEFAULT_SEED);
+  const isFromOlderModel = inclusive && (file.model ?? MODEL_VERSION) < MODEL_VERSION;
+  const olderEnd = isFromOlderModel && isAsWritten ? { at: until, eventCount: events, hash } : undefined;
   const run = { title, about, config, commands, expect, require, until, events, hash, view };
-  return { ok: true, value: { ...run, actionPositions: commandsResult.positions, lesson, scenes, puzzle, warnings } };
+  return {
+    ok: true,
+    value: { ...run, actionPositions: commandsResult.positions, lesson, scenes, puzzle, warnings, olderEnd },
+  };
 }

@@ -5,14 +5,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { addTime, type Micros, NEVER, timeBetween, ZERO } from "../../base/units.ts";
 import { canAnyReplicaAnswer } from "../protocol/config/effectiveConfig.ts";
-import {
-  isAvoided,
-  isDeclaredDown,
-  knownVoters,
-  nextReplica,
-  pickResponsiveReplica,
-  recordTimeout,
-} from "./replicaBackoff.ts";
+import { isAvoided, isDeclaredDown, knownVoters, recordTimeout } from "./replicaBackoff.ts";
 import { type ClientOperation, type ClientRequest, MAX_HEDGE_BURST, READS_PER_HEDGE } from "./state.ts";
 import { type ClientStepContext, sendTo } from "./stepContext.ts";
 
@@ -24,24 +17,13 @@ export function scheduleHedge({ state, at, config }: ClientStepContext, request:
   return addTime(at, askAgainAfter);
 }
 
-/** Sends an overdue read to another replica. */
+/**
+ * Sends an overdue read to the next replica. After its first hedge a read may overdraw the budget, so that it does not
+ * stop halfway through dead replicas.
+ */
 export function hedgeRead(context: ClientStepContext, operation: ClientOperation): void {
   operation.hedgeAt = NEVER;
   if (!canAnyReplicaAnswer(context.config.cluster)) return;
-  if (context.config.workload.readFailover === undefined) hedgeOnce(context, operation);
-  else hedgeToNextReplica(context, operation);
-}
-
-/** The legacy behaviour, which saved runs rely on: a read goes to at most two replicas. */
-function hedgeOnce(context: ClientStepContext, operation: ClientOperation): void {
-  const { backoffs } = context.state;
-  const nextTarget = pickResponsiveReplica(backoffs, nextReplica(backoffs, operation.target), context.at);
-  if (operation.isAwaitingReply && nextTarget !== operation.target && spendBudget(context))
-    resend(context, operation, nextTarget);
-}
-
-/** After its first hedge a read may overdraw the budget, so that it does not stop halfway through dead replicas. */
-function hedgeToNextReplica(context: ClientStepContext, operation: ClientOperation): void {
   const { askAgainAfter } = context.config.workload;
   const nextTarget = findUntriedReplica(context, operation);
   if (nextTarget === undefined || askAgainAfter === ZERO) return;

@@ -21,10 +21,9 @@ export function endsAvoidance(
   requestId: RequestId,
   operation: ClientOperation | undefined,
   at: Micros,
-  { silence, onLateReply }: WorkloadConfig,
+  { silence }: WorkloadConfig,
 ): boolean {
   if (operation === undefined && silence === "constant") return false;
-  if (onLateReply !== "keepAvoiding") return true;
   const request = operation ?? endedEarly.findLast((ended) => ended.requestId === requestId);
   return request !== undefined && at <= request.deadline;
 }

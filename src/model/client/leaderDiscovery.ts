@@ -27,7 +27,7 @@ function findProbeDelay(context: ClientStepContext): Micros | undefined {
   return context.config.workload.findLeaderAfter ?? (isSticky(context) ? DEFAULT_WORKLOAD.findLeaderAfter : undefined);
 }
 
-/** True if the client probes all replicas for the leader. Legacy runs try one replica after another instead. */
+/** True if the client probes all replicas for the leader. Otherwise it tries one replica after another. */
 export function usesLeaderProbes(context: ClientStepContext): boolean {
   return findProbeDelay(context) !== undefined && getWriteRouting(context).followsLeader;
 }
@@ -110,8 +110,8 @@ function search(context: ClientStepContext, triedReplica: ReplicaId, refused: bo
  */
 export function postponeProbes(context: ClientStepContext, leader: ReplicaId): void {
   const { search, openOperations } = context.state;
-  const { leaderProbes, findLeaderAfter = ZERO, clientTimeout } = context.config.workload;
-  if (leaderProbes === undefined || search?.triedReplica !== leader) return;
+  const { findLeaderAfter = ZERO, clientTimeout } = context.config.workload;
+  if (search?.triedReplica !== leader) return;
   const isOverdue = ({ isAwaitingReply, target, sentAt }: ClientOperation): boolean =>
     isAwaitingReply && target === leader && timeBetween(sentAt, context.at) > findLeaderAfter;
   if (openOperations.some(isOverdue)) search.noProbeUntil = addTime(context.at, clientTimeout);
@@ -119,10 +119,10 @@ export function postponeProbes(context: ClientStepContext, leader: ReplicaId): v
 
 /** Probes because a request is overdue. The pause before the next probe grows with the age of the request. */
 function probeSilentLeader(context: ClientStepContext, { target, sentAt }: ClientOperation): void {
-  const { state, at, config } = context;
+  const { state, at } = context;
   const previous = state.search;
   search(context, target, false);
-  if (config.workload.leaderProbes === undefined || state.search === undefined || state.search === previous) return;
+  if (state.search === undefined || state.search === previous) return;
   state.search.noProbeUntil = addTime(at, micros(PROBE_BACKOFF_FACTOR * timeBetween(sentAt, at)));
 }
 

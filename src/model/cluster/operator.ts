@@ -223,8 +223,7 @@ function restartNext(state: ClusterState, group: MembershipGroup, request: Rolli
     last !== undefined &&
     allMembersOf(committedMembers(state)).includes(last) &&
     !leavingReplicas(group.requests).includes(last);
-  const isGuarded = plan.caughtUp && state.config.cluster.rollingRestart === "safe";
-  const hasTimedOut = isGuarded && timeBetween(work.waitsUntil, state.now) >= ROLLING_RESTART_TIMEOUT;
+  const hasTimedOut = plan.caughtUp && timeBetween(work.waitsUntil, state.now) >= ROLLING_RESTART_TIMEOUT;
   if (isAwaited && isDraining(state.config.cluster, timeBetween(work.waitsUntil, state.now))) return undefined;
   // A blocked restart has already seen the last replica catch up.
   if (plan.caughtUp && isAwaited && !request.isBlocked && !hasCaughtUp(state, work, last)) {
@@ -236,11 +235,11 @@ function restartNext(state: ClusterState, group: MembershipGroup, request: Rolli
   if (pendingIds.length === 0) {
     removeRequests(group, (candidate) => candidate === request);
     reportWorldEvent(state, state.now, { kind: "orderEnded", order: request, how: "done" });
-    if (isGuarded) warnOfSkipped(state, request);
+    if (plan.caughtUp) warnOfSkipped(state, request);
     return undefined;
   }
   const candidates = pendingIds.filter(
-    (id) => !(isGuarded && members.voters.includes(id) && wouldLoseQuorum(state, [id])),
+    (id) => !(plan.caughtUp && members.voters.includes(id) && wouldLoseQuorum(state, [id])),
   );
   const leader = liveLeader(state)?.id;
   const next = candidates.find((id) => !plan.leaderLast || id !== leader) ?? candidates[0];

@@ -193,7 +193,7 @@ function cancelRequests(state: ClusterState, group: MembershipGroup, partOf: num
  * it. No request would ever promote or remove that learner, so the operator repeats the removal.
  */
 export function removeStrandedLearners(state: ClusterState, group: MembershipGroup): void {
-  if (state.config.cluster.membershipChecks === undefined || group.requests.length > 0) return;
+  if (group.requests.length > 0) return;
   const leaderLearners = liveLeader(state)?.status.members?.learners ?? [];
   const leaving = committedMembers(state).learners.filter((id) => leaderLearners.includes(id));
   if (leaving.length > 0) queueChange(state, group, { joining: [], leaving, way: "single" });

@@ -2,23 +2,20 @@
 import type { Micros } from "../../base/units.ts";
 import { endDisconnection, heal, isolate, type Network, partition, setLinkDisconnected } from "../network/network.ts";
 import type { Command, FaultIds } from "../protocol/commands.ts";
-import type { RunConfig } from "../protocol/config/config.ts";
 
 interface PartitionContext {
   readonly network: Network;
-  readonly config: Pick<RunConfig, "faults">;
   readonly now: Micros;
 }
 
 /** Applies `command` to the network if it disconnects or reconnects links. */
 export function applyPartitionCommand(
-  { network, config, now }: PartitionContext,
+  { network, now }: PartitionContext,
   command: Command,
   { starts, ends }: FaultIds,
 ): void {
   const { kind } = command;
   if (kind === "partition") partition(network, command.groups, now, starts);
-  else if (kind === "isolate" && config.faults === "together") partition(network, [[command.replicaId]], now);
   else if (kind === "isolate") isolate(network, command.replicaId, now, starts);
   else if (kind === "cut") setLinkDisconnected(network, command.from, command.to, true, starts);
   else if ((kind === "heal" || kind === "restore") && ends !== undefined) endDisconnection(network, ends);

@@ -60,7 +60,7 @@ function drawRandomFault(state: World, { fault, lasts }: RandomFaultPlan): Sched
   const replicaId = validTargets[randomIntBelow(state.selectors.rng, validTargets.length)]?.id;
   if (replicaId === undefined) return undefined;
   state.gameDay.lastFault -= 1;
-  const number = state.config.faults === "together" ? undefined : state.gameDay.lastFault;
+  const number = state.gameDay.lastFault;
   scheduleCommand(state, lasts, { command: recoveryCommandFor({ ...fault, replicaId }), by: "gameDay", ends: number });
   return { command: { ...fault, replicaId }, by: "gameDay", starts: number };
 }

@@ -9,7 +9,7 @@ import type { ClusterConfig } from "../protocol/config/config.ts";
 import { minFollowersOf } from "../protocol/config/effectiveConfig.ts";
 import { wouldLoseMajority } from "../protocol/controller/controllerMembers.ts";
 import { COORDINATION_TIMEOUT } from "../protocol/leaderless/leaderless.ts";
-import { restartRulesAmong } from "../protocol/replication/quorumRules.ts";
+import { quorumRulesAmong } from "../protocol/replication/quorumRules.ts";
 import { countRequiredReplicas } from "../protocol/replication/quorumSizes.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards/shards.ts";
 import { lacksController, readControllerFacts } from "./controllerFacts.ts";
@@ -34,9 +34,8 @@ export function wouldLoseQuorum(cluster: ClusterView, stoppedIds: readonly Repli
   const { cluster: config } = cluster.config;
   const { voters } = committedMembers(cluster);
   const controller = readControllerFacts(cluster);
-  const unwritableReplicas =
-    config.rollingRestart === "safe" ? cluster.replicas.filter((replica) => !canStoreWrites(replica)) : [];
-  const rules = restartRulesAmong(config, voters, {
+  const unwritableReplicas = cluster.replicas.filter((replica) => !canStoreWrites(replica));
+  const rules = quorumRulesAmong(config, voters, {
     controller: controller && { ...controller, majority: undefined },
     metadata: cluster.metadata,
     excluded: cluster.metadata?.excluded,

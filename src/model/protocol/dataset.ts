@@ -42,7 +42,7 @@ export interface ImportedDataset extends ParseOptions {
   readonly bytes: number;
   /** Digest of the data that was read from the file: ids, texts and the bits of the unit vectors, in order. */
   readonly digest: HashText;
-  /** Digest of the file's bytes, for when a later version reads the file differently; undefined in legacy runs. */
+  /** Digest of the file's bytes, for when a later version reads the file differently; undefined in the oldest runs. */
   readonly fileDigest?: HashText | undefined;
   readonly rows: number;
   readonly dimension: number;

@@ -3,7 +3,6 @@ import type { RunConfig } from "./config/config.ts";
 
 /** The inputs that determine a run completely. */
 export interface RunInputs {
-  readonly modelVersion: number;
   readonly config: RunConfig;
   readonly commands: readonly TimedCommand[];
 }

@@ -6,7 +6,7 @@ import type { Disk, Entry } from "../protocol/replication/log.ts";
 import type { Log } from "./log.ts";
 
 export interface MembershipKnowledge {
-  readonly config: Pick<ClusterConfig, "replicaCount" | "changeCounts" | "controller" | "membershipChecks">;
+  readonly config: Pick<ClusterConfig, "replicaCount" | "changeCounts" | "controller">;
   /** The configuration at the snapshot's end and those in the log, the oldest first. */
   readonly configurations: readonly Configuration[];
   readonly commitIndex: number;
@@ -76,8 +76,8 @@ export function settledMembers(knowledge: MembershipKnowledge): Members {
  * uncommitted configuration may lack acknowledged writes.
  */
 export function readConfiguration(knowledge: MembershipKnowledge): Configuration | undefined {
-  const { changeCounts, controller, membershipChecks } = knowledge.config;
-  return changeCounts === "committed" && controller === undefined && membershipChecks === "complete"
+  const { changeCounts, controller } = knowledge.config;
+  return changeCounts === "committed" && controller === undefined
     ? settledConfiguration(knowledge)
     : knowledge.configurations.at(-1);
 }

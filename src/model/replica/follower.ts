@@ -9,7 +9,6 @@ import { finishCatchUp } from "./catchUp.ts";
 import { applyCommitted, undoFrom } from "./commit.ts";
 import { entriesFrom, entryAt, firstIndexOfTerm, lastLogIndex, termAt } from "./log.ts";
 import { endQuarantine } from "./snapshots.ts";
-import { usesPipelinedSnapshots } from "./snapshotTransfer.ts";
 import { appendEntries, removeEntriesFrom, report, type StepContext, send } from "./stepContext.ts";
 
 type Refusal = { readonly retryIndex: LogIndex; readonly needsSnapshot: boolean };
@@ -85,7 +84,7 @@ export function handleAppendEntries(context: StepContext, leader: ReplicaId, req
   }
   state.divergedInTerm = term(0);
   // A late chunk may have begun a snapshot that this log does not need.
-  if (state.incoming !== undefined && usesPipelinedSnapshots(state.config, state.id)) state.incoming = undefined;
+  state.incoming = undefined;
   storeEntries(context, request.entries);
   const matchIndex = logIndex(request.prevLogIndex + request.entries.length);
   // The commit index rises only as far as the two logs are known to agree (Raft figure 2, AppendEntries 5).

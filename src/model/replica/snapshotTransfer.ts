@@ -2,36 +2,26 @@
  * The leader's side of a snapshot transfer (Raft section 7). Chunks are measured in items.
  *
  * Several small chunks are in flight, and the window grows with each reply. Links deliver requests in sequence, so a
- * chunk is known to be lost once a later heartbeat is answered; only then is it resent. Legacy runs send one large
- * chunk and repeat it with every heartbeat, which saturates a slow link.
+ * chunk is known to be lost once a later heartbeat is answered; only then is it resent.
  */
 import { assertDefined } from "../../base/assert.ts";
-import type { ReplicaId } from "../../base/ids.ts";
-import type { ClusterConfig } from "../protocol/config/config.ts";
 import type { SnapshotReply } from "../protocol/network/messages.ts";
 import type { Snapshot } from "../protocol/replication/log.ts";
 import type { FollowerProgress } from "./state.ts";
 import { report, type StepContext, send } from "./stepContext.ts";
 
-/** Number of items in one chunk of legacy runs. */
-export const ITEMS_PER_CHUNK = 48;
 /** Items per chunk. Small enough to cross a slow link within an election timeout. */
-export const SMALL_CHUNK = 8;
+export const ITEMS_PER_CHUNK = 8;
 /** Number of chunks under way at first, and at most. */
 export const CHUNKS_AT_ONCE = { first: 4, most: 32 } as const;
-
-/** True if the replica `id` gets snapshots with several chunks under way. A newcomer does so in every run. */
-export function usesPipelinedSnapshots({ copying, replicaCount }: ClusterConfig, id: ReplicaId): boolean {
-  return copying === "pipelined" || id > replicaCount;
-}
 
 export function offerSnapshot(context: StepContext, follower: FollowerProgress, snapshot: Snapshot): void {
   follower.state = "snapshot";
   follower.transfer = { snapshot, received: 0, sent: 0, sentAt: context.at, window: CHUNKS_AT_ONCE.first };
-  follower.isCatchingUp = usesPipelinedSnapshots(context.state.config, follower.id);
+  follower.isCatchingUp = true;
   const { lastIncludedIndex, items } = snapshot;
   report(context, { kind: "snapshotOffered", to: follower.id, lastIncludedIndex, items: items.length });
-  if (follower.isCatchingUp && items.length > 0) fillWindow(context, follower);
+  if (items.length > 0) fillWindow(context, follower);
   else sendHeartbeatChunk(context, follower);
 }
 
@@ -53,19 +43,18 @@ function sendChunk(context: StepContext, follower: FollowerProgress, offset: num
   });
 }
 
-/** Sends the heartbeat for a follower that gets a snapshot: a chunk without items, or in legacy runs the open one. */
+/** Sends the heartbeat for a follower that gets a snapshot: a chunk without items. */
 export function sendHeartbeatChunk(context: StepContext, follower: FollowerProgress): void {
-  const { received, sent } = assertDefined(follower.transfer, "a snapshot under way");
-  if (follower.isCatchingUp) sendChunk(context, follower, sent, 0);
-  else sendChunk(context, follower, received, ITEMS_PER_CHUNK);
+  const { sent } = assertDefined(follower.transfer, "a snapshot under way");
+  sendChunk(context, follower, sent, 0);
 }
 
 function fillWindow(context: StepContext, follower: FollowerProgress): void {
   const transfer = assertDefined(follower.transfer, "a snapshot under way");
   const total = transfer.snapshot.items.length;
-  while (transfer.sent < Math.min(total, transfer.received + transfer.window * SMALL_CHUNK)) {
-    sendChunk(context, follower, transfer.sent, SMALL_CHUNK);
-    transfer.sent = Math.min(total, transfer.sent + SMALL_CHUNK);
+  while (transfer.sent < Math.min(total, transfer.received + transfer.window * ITEMS_PER_CHUNK)) {
+    sendChunk(context, follower, transfer.sent, ITEMS_PER_CHUNK);
+    transfer.sent = Math.min(total, transfer.sent + ITEMS_PER_CHUNK);
     transfer.sentAt = context.at;
   }
 }
@@ -80,11 +69,6 @@ export function sendMoreChunks(
   if (received === transfer.snapshot.items.length) {
     // The follower has received everything, but its disk is still writing it.
     transfer.received = received;
-  } else if (!follower.isCatchingUp) {
-    // Zero means that the follower lost its memory and begins again.
-    if (received <= transfer.received && received !== 0) return;
-    transfer.received = received;
-    sendHeartbeatChunk(context, follower);
   } else if (round > transfer.sentAt && received < transfer.sent) {
     Object.assign(transfer, { received, sent: received, window: CHUNKS_AT_ONCE.first });
     fillWindow(context, follower);

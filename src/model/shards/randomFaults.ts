@@ -41,7 +41,7 @@ function listTargets({ state, clusters }: ShardedWorld, { fault, byZone }: Rando
 
 /** Draws a target, if any can be hit, and schedules its faults for now and their ends for later. */
 function drawTarget(sharded: ShardedWorld, plan: RandomFaultPlan): void {
-  const { randomFaults, now, selectors, config } = sharded.state;
+  const { randomFaults, now, selectors } = sharded.state;
   randomFaults.nextAt = addTime(now, plan.every);
   const targets = listTargets(sharded, plan)
     .map((faults) => faults.filter((fault) => isPossible(sharded, fault)))
@@ -54,7 +54,7 @@ function drawTarget(sharded: ShardedWorld, plan: RandomFaultPlan): void {
     "a target",
   )) {
     randomFaults.lastFault -= 1;
-    const id = config.faults === "together" ? undefined : randomFaults.lastFault;
+    const id = randomFaults.lastFault;
     pending.push(
       { at: now, command, shard, starts: id },
       { at: addTime(now, plan.lasts), command: recovery, shard, ends: id },

@@ -37,7 +37,7 @@ import { bytesOfDisk, bytesOfEmbedding, HEADER_BYTES, RECORD_BYTES } from "../pr
 import { pickOwnConditions } from "../protocol/replication/step.ts";
 import { machinesOfShard } from "../protocol/shards/placement.ts";
 import type { MachineId, MoveEvent, ReplicaMove } from "../protocol/shards/shards.ts";
-import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK, SMALL_CHUNK } from "../replica/snapshotTransfer.ts";
+import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK } from "../replica/snapshotTransfer.ts";
 import { disconnectionsForShard, networkForShard } from "./commandTranslation.ts";
 import { isDisconnectedFromController } from "./controllerMachines.ts";
 import { canReach, isPaused, machineOf } from "./machines.ts";
@@ -50,6 +50,8 @@ const POLL_INTERVAL = millis(10);
 const MAX_POLL_INTERVAL = seconds(1);
 /** The delay between a leadership transfer and the old leader's stop, for requests that are still in flight. */
 const DRAIN_DELAY = millis(60);
+/** The replica keeps running until no more than this many changed items remain to be copied. */
+const MAX_ITEMS_SENT_WHILE_STOPPED = 48;
 
 /** The numbers that stand for the events of a move in the run hash. */
 const HashCode = { begun: 1, arrived: 2, calledOff: 3 } as const;
@@ -102,13 +104,10 @@ export function continueMove(sharded: ShardedWorld, move: Move): readonly Lifecy
   if (!canTransfer(state, move)) return scheduleCheck(state, move);
   if (move.phase === "stopped")
     return hasChunkArrived ? completeMove(sharded, cluster, move) : sendChunk(state, move, move.bytesLeft);
-  const chunk = bytesOfItems(state, ITEMS_PER_CHUNK);
   const wasLost = move.phase === "copies" && !hasChunkArrived;
-  if (!move.isCopied || wasLost || move.bytesLeft > chunk) {
+  if (!move.isCopied || wasLost || move.bytesLeft > bytesOfItems(state, MAX_ITEMS_SENT_WHILE_STOPPED)) {
     move.phase = "copies";
-    if (state.config.cluster.copying === "pipelined") return sendWindow(state, move);
-    move.isCopied = move.bytesLeft <= chunk;
-    return sendChunk(state, move, Math.min(move.bytesLeft, chunk));
+    return sendWindow(state, move);
   }
   // A transfer and a restart both need the controller. A transfer that cannot finish would only hold up writes.
   if (lacksController(cluster, move.replica) || isDisconnectedFromController(state, move.to)) {
@@ -168,7 +167,7 @@ function bytesOfItems({ workload: { catalogue } }: ShardedState, items: number):
  * and sending resumes at the lost chunk.
  */
 function sendWindow(state: ShardedState, move: Move): readonly LifecycleRequest[] {
-  const chunk = bytesOfItems(state, SMALL_CHUNK);
+  const chunk = bytesOfItems(state, ITEMS_PER_CHUNK);
   const bytes = Math.min(move.bytesLeft, move.window * chunk);
   let [sentCount, arrivedCount, end] = [0, 0, state.now];
   do {

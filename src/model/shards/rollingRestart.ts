@@ -69,8 +69,8 @@ export function recordCrashDuringRestart(
   command: Command,
   faultNumber: number | undefined,
 ): CommandProblem | undefined {
-  const { restarts, config } = state;
-  if (command.kind !== "crash" || config.cluster.rollingRestart !== "safe") return undefined;
+  const { restarts } = state;
+  if (command.kind !== "crash") return undefined;
   const machine = command.replicaId;
   if (restarts?.stopped.includes(machine) !== true) return undefined;
   restarts.stopped = restarts.stopped.filter((id) => id !== machine);
@@ -211,8 +211,7 @@ function advance(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
   const { now } = sharded.state;
   if (phase === "catchesUp" || phase === "spares") return beginBatch(sharded, restarts);
   const { cluster } = sharded.state.config;
-  const isGuarded = plan.caughtUp && (cluster.rollingRestart === "safe" || hasController(cluster));
-  if (phase === "handsOver" && isGuarded && !canSpare(sharded, batch, false)) {
+  if (phase === "handsOver" && plan.caughtUp && !canSpare(sharded, batch, false)) {
     // Another machine failed during the handover, or a required transfer failed.
     const pendingMachines = restarts.isCancelled ? [] : [...batch, ...restarts.pendingMachines];
     Object.assign(restarts, { phase: "spares", batch: [], pendingMachines });
@@ -238,7 +237,7 @@ export function advanceRollingRestart(sharded: ShardedWorld, restarts: RollingRe
   if (command?.kind === "crash" && machineOf(sharded.state, command.replicaId)?.isUp === true) {
     restarts.stopped = [...restarts.stopped, command.replicaId];
   }
-  if (command?.kind !== "restart" || sharded.state.config.cluster.rollingRestart !== "safe") return command;
+  if (command?.kind !== "restart") return command;
   const hasCrashed = !restarts.stopped.includes(command.replicaId);
   restarts.stopped = restarts.stopped.filter((id) => id !== command.replicaId);
   return hasCrashed ? undefined : command;

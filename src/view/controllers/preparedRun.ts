@@ -2,7 +2,6 @@
 
 import { markAllScripted } from "../../data/scenarios/actions/scriptedCommands.ts";
 import { checkScenario, compileScenario } from "../../data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { DiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import { REAL_RATE } from "../layout/timeline/playbackSpeeds.ts";
 import { replaceRun } from "./runLifecycle.ts";
@@ -14,7 +13,7 @@ export async function openPreparedRun(services: AppServices, file: unknown, diag
   const compiled = checked.ok ? compileScenario(checked.value, {}) : checked;
   if (!compiled.ok) throw new Error(`The prepared run cannot be opened: ${compiled.problem}`);
   const { title, config, commands, view } = compiled.value;
-  const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
+  const inputs = markAllScripted({ config, commands });
   const playback = { rate: REAL_RATE, playing: true };
   await replaceRun(
     services,

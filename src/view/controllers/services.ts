@@ -7,7 +7,7 @@ import type { OpenComparison } from "../../model/protocol/comparison.ts";
 import type { MeasureExercises } from "../../model/protocol/lessons/classExercise.ts";
 import type { PlanLessons, PlanScenes } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { JudgePuzzle } from "../../model/protocol/lessons/puzzle.ts";
-import type { ClusterSession } from "../../model/protocol/session.ts";
+import type { ClusterSession, ComputeHashAt } from "../../model/protocol/session.ts";
 import type { MeasureCapacities } from "../../model/protocol/shards/shardingCapacity.ts";
 import type { FrameSource } from "../store/frameSource.ts";
 import type { ViewStore } from "../store/viewStore.ts";
@@ -24,6 +24,7 @@ export interface AppServices {
   readonly measureCapacities: MeasureCapacities;
   readonly measureExercises: MeasureExercises;
   readonly judgePuzzle: JudgePuzzle;
+  readonly computeHashAt: ComputeHashAt;
   readonly readFileInWorker: ReadFileInWorker;
   readonly embeddingService: EmbeddingService;
 }

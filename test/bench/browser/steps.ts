@@ -4,12 +4,11 @@
  */
 import { addTime, type Micros, seconds } from "../../../src/base/units.ts";
 import { openSession } from "../../../src/host/openSession.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { fiveReplicaConfig, type Throughput, WARM_UP } from "../comlinkWorkload.ts";
 
 /** Events and virtual seconds per wall second over `virtualSeconds`. */
 async function measureSteps(virtualSeconds: number, lookahead: boolean): Promise<Throughput> {
-  const inputs = { modelVersion: MODEL_VERSION, config: fiveReplicaConfig(), commands: [] };
+  const inputs = { config: fiveReplicaConfig(), commands: [] };
   const session = await openSession({ inputs, at: WARM_UP, lookahead });
   try {
     await session.pause();

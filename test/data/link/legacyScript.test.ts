@@ -11,8 +11,8 @@ import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { loadAllBuiltIns } from "../../support/builtInScenarios.ts";
 
 /** Saves and reopens `inputs` as model 3 did, without script marks. */
-function reopenAsLegacy(inputs: RunInputs, lesson: string | undefined, modelVersion = 3): RunInputs {
-  const released = { ...clearScriptMarks(inputs), modelVersion };
+function reopenAsLegacy(inputs: RunInputs, lesson: string | undefined, model = 3): RunInputs {
+  const released = clearScriptMarks(inputs);
   const content: RunContent = {
     inputs: released,
     moment: { at: seconds(5), eventCount: undefined, hash: undefined },
@@ -24,7 +24,7 @@ function reopenAsLegacy(inputs: RunInputs, lesson: string | undefined, modelVers
     branch: undefined,
     branches: [{ name: "Other", inputs: released, at: seconds(5) }],
   };
-  const read = parseRunDocument(serializeRunDocument(content));
+  const read = parseRunDocument(JSON.stringify({ ...JSON.parse(serializeRunDocument(content)), model }));
   if (!read.ok) throw new Error(read.problem);
   expect(read.content.branches[0]?.inputs.commands).toEqual(read.content.inputs.commands);
   return read.content.inputs;

@@ -39,7 +39,7 @@ function opened(result: LinkResult): RunContent {
 /** Replaces each run with its digest, for comparison. */
 function summarize({ inputs, branches, ...rest }: RunContent) {
   const runs = branches.map((branch) => ({ name: branch.name, at: branch.at, run: inputsDigest(branch.inputs) }));
-  return { ...rest, run: inputsDigest(inputs), model: inputs.modelVersion, runs };
+  return { ...rest, run: inputsDigest(inputs), runs };
 }
 
 const anyContent = fc

@@ -9,7 +9,7 @@ import { inputsDigest, runToScenario } from "../../../src/data/scenarios/exportS
 import { loadWordTable } from "../../../src/data/wordVectors/wordTable.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { MAX_SEARCH_TEXT_LENGTH, searchTextField } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun, firstPageRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
@@ -29,7 +29,7 @@ function searching(config: RunConfig, text: string, hasWords = true): RunInputs 
     k: 5,
     ...(hasWords ? { text } : {}),
   } as const;
-  return { modelVersion: MODEL_VERSION, config, commands: [{ at: seconds(1), command }] };
+  return { config, commands: [{ at: seconds(1), command }] };
 }
 
 function linkOf(inputs: RunInputs): string {

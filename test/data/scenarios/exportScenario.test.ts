@@ -12,7 +12,6 @@ import { inputsDigest, runToScenario, scenarioToInputs } from "../../../src/data
 import { loadBuiltInScenario } from "../../../src/data/scenarios/loadBuiltIn.ts";
 import { checkScenario } from "../../../src/data/scenarios/scenario.ts";
 import { replay } from "../../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -46,7 +45,7 @@ describe("an exported scenario", () => {
       if (!embedded.ok) throw new Error(embedded.message);
       const draft = { kind: "put", id: "my-1", values: embedded.vector, payload } as const;
       const commands = [{ at: seconds(1), command: { kind: "write", client: clientId(1), draft } }] as const;
-      const inputs: RunInputs = { modelVersion: MODEL_VERSION, config: defaultRun(1), commands };
+      const inputs: RunInputs = { config: defaultRun(1), commands };
       return runToScenario(inputs, { at: seconds(2), speed: 1 }).actions?.[0];
     };
     expect(written("Tee für zwölf")).not.toHaveProperty("vector");
@@ -65,7 +64,7 @@ describe("an exported scenario", () => {
     const last = { at: until, command: { kind: "setMode", mode: "synchronous" } } as const;
     const later = { at: seconds(14), command: { kind: "heal" } } as const;
     const commands = [...trouble.filter(({ at }) => at < until), last, later];
-    const inputs: RunInputs = { modelVersion: MODEL_VERSION, config: defaultRun(11), commands };
+    const inputs: RunInputs = { config: defaultRun(11), commands };
     const read = readScenario(JSON.stringify(runToScenario(inputs, { at: until, speed: 1 })));
     if (!read.ok) throw new Error(read.problem);
     const there = replay(inputs, datasetByName("products"), until);

@@ -90,14 +90,6 @@ describe("liveness and leader stability", () => {
       configWith({ electionTimeout: { min: millis(250), max: millis(500) } }, everyLink({ latency: constant(100) })),
       /^replies to the leader may arrive 250 ms apart/,
     ],
-    [
-      "an answer that takes the longest timeout",
-      configWith(
-        { quorumCheck: undefined, electionTimeout: { min: millis(200), max: millis(200) } },
-        everyLink({ latency: constant(100), reordering: 0 }),
-      ),
-      /^the leader may wait 200 ms for a reply/,
-    ],
   ])("are not guaranteed with %s", (_, config, why) => {
     expect(reason("Liveness", config)).toMatch(why);
     expect(reason("LeaderStability", config)).toMatch(why);

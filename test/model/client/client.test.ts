@@ -231,19 +231,6 @@ describe("a silent replica", () => {
     client.hear(r1, nothing(r1), millis(at));
     expect(targets(client.ask(read, millis(2_300)))).toEqual([target]);
   });
-
-  it("is used again after a late reply in a legacy run", () => {
-    const client = new Client();
-    client.workload({ askAgainAfter: ZERO, onLateReply: undefined });
-    client.ask(read);
-    client.timer();
-    expect(targets(client.ask(read, millis(2_100)))).toEqual([r2]);
-    client.hear(r1, refused(undefined), millis(2_200));
-    expect(targets(client.ask(read, millis(2_300)))).toEqual([r1]);
-    // The backoff resets to 5 s.
-    while (client.state.openOperations.length > 0) client.timer();
-    expect(client.state.backoffs[0]).toEqual({ until: millis(9_300), silenceCount: 1, isVoter: true, isDown: false });
-  });
 });
 
 describe("a hedged read", () => {
@@ -267,15 +254,6 @@ describe("a hedged read", () => {
     client.state.hedgeBudget.credit = 0;
     expect([targets(client.timer()), targets(client.timer())]).toEqual([[r3], []]);
     expect(client.state.hedgeBudget.credit).toBe(-20);
-  });
-
-  it("is the last in a legacy run: the client waits for its timeout, and then avoids both replicas", () => {
-    const client = new Client();
-    client.workload({ readFailover: undefined });
-    client.ask(read);
-    expect([targets(client.timer()), targets(client.timer())]).toEqual([[r2], []]);
-    expect(client.state.openOperations).toEqual([]);
-    expect(targets(client.ask(read, millis(2_100)))).toEqual([r3]);
   });
 
   it.each([
@@ -303,21 +281,18 @@ describe("a hedged read", () => {
     expect(nextClientTimerAt(peers.state)).toBe(seconds(2));
   });
 
-  it.each([undefined, "allReplicas"] as const)(
-    "is limited to ten in a row, then one in twenty reads (%s)",
-    (readFailover) => {
-      const client = new Client();
-      client.workload({ maxOpen: 1_000, readFailover });
-      const asked = [50, 40, 19].map((questions, round) => {
-        const at = millis(round * 100);
-        for (let count = 0; count < questions; count += 1) client.ask(read, at);
-        const hedges = targets(client.timer()).length;
-        client.state.openOperations = [];
-        return hedges;
-      });
-      expect(asked).toEqual([10, 2, 0]);
-    },
-  );
+  it("is limited to ten in a row, then one in twenty reads", () => {
+    const client = new Client();
+    client.workload({ maxOpen: 1_000 });
+    const asked = [50, 40, 19].map((questions, round) => {
+      const at = millis(round * 100);
+      for (let count = 0; count < questions; count += 1) client.ask(read, at);
+      const hedges = targets(client.timer()).length;
+      client.state.openOperations = [];
+      return hedges;
+    });
+    expect(asked).toEqual([10, 2, 0]);
+  });
 });
 
 function retryOf(requestId: number): ClientInput {

@@ -13,7 +13,7 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { leadingMember } from "../../../src/model/observers/replication/replicationLag.ts";
 import { type Command, LAST_LABEL, type TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
@@ -35,7 +35,7 @@ function runAsUser(config: RunConfig, commands: readonly TimedCommand[]) {
 }
 
 function inputsOf(config: RunConfig, commands: readonly TimedCommand[]) {
-  return { modelVersion: MODEL_VERSION, config, commands };
+  return { config, commands };
 }
 
 describe("a user command on the leader", () => {

@@ -9,7 +9,7 @@ import { feedMessage } from "../../../src/model/cluster/hashInput.ts";
 import { InlineRun, type StepMode } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { DatasetContent } from "../../../src/model/protocol/dataset.ts";
 import type { Message } from "../../../src/model/protocol/network/messages.ts";
@@ -81,7 +81,7 @@ describe("a run is identical", () => {
 
   it("replayed from its inputs", () => {
     const run = runWithCommands(configOf(5), randomFaultsFor(5), "event", seconds(6));
-    const inputs = { modelVersion: MODEL_VERSION, config: configOf(5), commands: run.state.commands };
+    const inputs = { config: configOf(5), commands: run.state.commands };
     expect(replay(inputs, tinyDataset, seconds(6)).hash()).toBe(run.hash());
   });
 
@@ -94,7 +94,7 @@ describe("a run is identical", () => {
       );
     }
     run.runFor(seconds(1));
-    const inputs = { modelVersion: MODEL_VERSION, config: configOf(3), commands: run.state.commands };
+    const inputs = { config: configOf(3), commands: run.state.commands };
     expect(replay(inputs, tinyDataset, run.state.now).hash()).toBe(run.hash());
   });
 

@@ -5,7 +5,6 @@ import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { micros } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { buildReplicaMenu } from "../../../src/view/ui/views/cluster/stage/replicaMenu.ts";
@@ -157,7 +156,7 @@ it.each(Array.from({ length: caseCount(150, 15) }, (_, index) => index + 1))(
   "random faults beside a lag violate no guarantee, and the replicas end up equal (seed %i)",
   (seed) => {
     const { config, commands, until } = compileTestScenario(createRandomScenario(seed));
-    const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+    const inputs = { config, commands: [] };
     const dataset = datasetByName(config.workload.dataset);
     const run = replay(inputs, dataset, micros(-1), createRun(inputs, dataset, REPORT_MONITORING));
     const reportNow = measureRun(run, "", []);

@@ -8,7 +8,6 @@ import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { readControllerFacts } from "../../../src/model/cluster/controllerFacts.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { replicasToAcknowledge } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
@@ -39,7 +38,7 @@ it("uses every action that a cluster with a controller supports", () => {
 /** Runs a scenario, checks its guarantees, and says which shards acknowledged writes in its last four seconds. */
 function runChecked(file: object) {
   const { config, commands, until } = compileTestScenario(file);
-  const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+  const inputs = { config, commands: [] };
   const dataset = datasetByName(config.workload.dataset);
   const run = replay(inputs, dataset, micros(-1), createRun(inputs, dataset, REPORT_MONITORING));
   const reportNow = measureRun(run, "", []);

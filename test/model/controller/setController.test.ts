@@ -4,7 +4,6 @@ import { runScenario } from "../../../src/cli/headless.ts";
 import { linkFragment, readLink } from "../../../src/data/link/link.ts";
 import { createPausedRunContent } from "../../../src/data/link/runContent.ts";
 import { roundTripsExactly } from "../../../src/data/link/runDocument.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { act, compileWithController, ISOLATE_LEADER, runWithController, STALE_SURVIVOR } from "./controllerRuns.ts";
 
 const set = (second: number, options: object) => act(second, "setController", undefined, options);
@@ -86,7 +85,7 @@ it("keeps omitted options, and survives a file and a link", () => {
     { kind: "setController", options: { uncleanElection: true, lease: 300_000, failsafe: false } },
     { kind: "setController", options: {} },
   ]);
-  const content = createPausedRunContent({ modelVersion: MODEL_VERSION, config, commands }, until);
+  const content = createPausedRunContent({ config, commands }, until);
   expect(roundTripsExactly(content)).toBe(true);
   expect(readLink(linkFragment(content))).toMatchObject({ ok: true, content: { inputs: { commands } } });
 });

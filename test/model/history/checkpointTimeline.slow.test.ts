@@ -10,7 +10,7 @@ import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { copyRun, isImmutable } from "../../../src/model/history/copyRun.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { MODEL_VERSION, type ReplicationMode } from "../../../src/model/protocol/config/config.ts";
+import type { ReplicationMode } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { type RunInputs, type SeekDestination, totalEvents } from "../../../src/model/protocol/session.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
@@ -29,7 +29,6 @@ const share = (ofTheRun: number): Micros => micros(Math.round(END * ofTheRun));
 function inputsOf(seed: number): RunInputs {
   const config = defaultRun(seed);
   return {
-    modelVersion: MODEL_VERSION,
     config: {
       ...config,
       workload: { ...DEFAULT_WORKLOAD, dataset: DATASET, writesPerSecond: 20, readsPerSecond: 10 },

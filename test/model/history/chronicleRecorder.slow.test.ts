@@ -9,7 +9,6 @@ import { ChronicleJob, type WrittenChronicle } from "../../../src/model/history/
 import { ChronicleIndex, causesOf } from "../../../src/model/history/directCauses.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { ChronicleSpan } from "../../../src/model/protocol/events/chronicle.ts";
 import { isNextFact } from "../../../src/model/protocol/events/events.ts";
@@ -23,7 +22,7 @@ const r1 = replicaId(1);
 
 function inputsOf(commands: readonly TimedCommand[], cluster: Partial<typeof DEFAULT_CLUSTER> = {}): RunInputs {
   const config = defaultRun(7);
-  return { modelVersion: MODEL_VERSION, config: { ...config, cluster: { ...DEFAULT_CLUSTER, ...cluster } }, commands };
+  return { config: { ...config, cluster: { ...DEFAULT_CLUSTER, ...cluster } }, commands };
 }
 
 const chaos = inputsOf(

@@ -20,7 +20,7 @@ import {
   comparedSettingsOf,
   settingsForEveryMode,
 } from "../../../src/model/protocol/comparison.ts";
-import { kindOfCluster, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { kindOfCluster } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
@@ -41,7 +41,6 @@ const AT_REST = { isPlaying: false, rate: 1 };
 function inputsOf(commands: readonly TimedCommand[], seed = 47): RunInputs {
   const config = defaultRun(seed);
   return {
-    modelVersion: MODEL_VERSION,
     config: {
       ...config,
       workload: { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 20, readsPerSecond: caseCount(20, 4) },

@@ -9,7 +9,6 @@ import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import type { WrittenChronicle } from "../../../src/model/history/chronicleJob.ts";
 import { explain } from "../../../src/model/history/explain.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_RULES, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { Explanation, Reason, WhyQuestion } from "../../../src/model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
@@ -32,7 +31,7 @@ interface Story {
 
 function chronicleOf({ until, cluster, commands }: Story): WrittenChronicle {
   const config = { ...defaultRun(1), cluster: { ...DEFAULT_CLUSTER, initialLeader: r1, ...cluster } };
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs = { config, commands };
   return recordChronicle(new Timeline(inputs, dataset), { from: ZERO, to: until, limit: 1_000_000 });
 }
 
@@ -143,7 +142,7 @@ describe("why", () => {
       ),
     );
     const config = leaderlessTestConfig({ seed: 1, cluster: { mode: "quorum", readPolicy: "leader" } });
-    const inputs = { modelVersion: MODEL_VERSION, config, commands: slow };
+    const inputs = { config, commands: slow };
     const story = recordChronicle(new Timeline(inputs, CONTENDED_DATASET), {
       from: ZERO,
       to: seconds(3),
@@ -421,7 +420,7 @@ describe("why", () => {
 
   it("says that reasons lie further back when they do", () => {
     const config = { ...defaultRun(1), cluster: { ...DEFAULT_CLUSTER, initialLeader: r1 } };
-    const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+    const inputs = { config, commands: [] };
     const late = recordChronicle(new Timeline(inputs, dataset), { from: seconds(3), to: seconds(4), limit: 10_000 });
     const beat = assertDefined(
       late.events.find(({ trigger }) => trigger.kind === "timer" && trigger.timer === "heartbeat"),

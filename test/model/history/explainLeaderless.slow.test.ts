@@ -10,7 +10,6 @@ import type { WrittenChronicle } from "../../../src/model/history/chronicleJob.t
 import { explain } from "../../../src/model/history/explain.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import type { Reason } from "../../../src/model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import type { LeaderlessClaim, Remedy } from "../../../src/model/protocol/leaderless/leaderlessChronicle.ts";
@@ -25,7 +24,7 @@ const END = seconds(2.5);
 const context = { leaderships: [] };
 
 function inputsOf(parts: LeaderlessRunOptions, commands: readonly TimedCommand[]): RunInputs {
-  return { modelVersion: MODEL_VERSION, config: leaderlessTestConfig(parts), commands };
+  return { config: leaderlessTestConfig(parts), commands };
 }
 
 const chronicles = new Map<string, WrittenChronicle>();
@@ -138,10 +137,7 @@ describe("an acknowledged write lost to clock skew", () => {
       { at: millis(300), command: { kind: "write", client: clientId(1), draft } },
       { at: millis(1_500), command: { kind: "write", client: clientId(2), draft } },
     ];
-    const timeline = new Timeline(
-      { modelVersion: MODEL_VERSION, config: { ...rest, workload: calm }, commands },
-      CONTENDED_DATASET,
-    );
+    const timeline = new Timeline({ config: { ...rest, workload: calm }, commands }, CONTENDED_DATASET);
     const tail = recordChronicle(timeline, { from: seconds(1), to: END, limit: 1_000_000 });
     const [loss, ...more] = factsOf(tail, "writeLost");
     expect(more).toEqual([]);
@@ -372,7 +368,7 @@ describe("other losses", () => {
   ])("a write %s", (_, commands, reason) => {
     const { workload, ...config } = leaderlessTestConfig({ seed: 1 });
     const calm = { ...workload, writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
-    const chronicle = getChronicle({ modelVersion: MODEL_VERSION, config: { ...config, workload: calm }, commands });
+    const chronicle = getChronicle({ config: { ...config, workload: calm }, commands });
     const [unknown] = factsOf(chronicle, "writeUnknown");
     expect(formatExplanation(whyOf(chronicle, assertDefined(unknown, "an unknown write")), context)).toMatch(reason);
   });

@@ -9,7 +9,7 @@ import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { ChronicleJob } from "../../../src/model/history/chronicleJob.ts";
 import { MeasuredRun } from "../../../src/model/history/measuredRun.ts";
 import { Replay } from "../../../src/model/history/replay.ts";
-import { MODEL_VERSION, type SearchIndexConfig } from "../../../src/model/protocol/config/config.ts";
+import type { SearchIndexConfig } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { dropOtherGraphs } from "../../../src/model/vector/hnswCache.ts";
@@ -20,7 +20,6 @@ const dataset = clusteredData(5, 8, 1_650);
 const index: SearchIndexConfig = { kind: "hnsw", m: 4, efConstruction: 16, ef: 8, replicas: [replicaId(1)] };
 const base = defaultRun(11);
 const inputs: RunInputs = {
-  modelVersion: MODEL_VERSION,
   config: { ...base, cluster: { ...base.cluster, searchIndex: index } },
   commands: [],
 };

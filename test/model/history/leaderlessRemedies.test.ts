@@ -9,7 +9,7 @@ import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { explain } from "../../../src/model/history/explain.ts";
 import { quorumReplicasFor, readRemedies } from "../../../src/model/history/leaderlessRemedies.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { type ClusterConfig, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts";
 import { leaderlessConfigOf, tooSmallRegion } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import type { Reason } from "../../../src/model/protocol/events/chronicle.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
@@ -61,7 +61,6 @@ function isPossible(cluster: ClusterConfig): boolean {
 function adviceIn(one: Case): ReadonlyMap<string, Remedy> {
   const { workload, ...config } = leaderlessTestConfig({ seed: one.seed });
   const inputs = {
-    modelVersion: MODEL_VERSION,
     config: { ...config, cluster: one.cluster, workload: { ...workload, clients: REPLICAS } },
     commands: faultsFor(one),
   };

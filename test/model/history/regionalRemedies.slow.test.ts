@@ -4,7 +4,6 @@ import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../src/base/units.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { explain } from "../../../src/model/history/explain.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import type { Reason } from "../../../src/model/protocol/events/chronicle.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../support/leaderlessRuns.ts";
@@ -30,7 +29,7 @@ function neededSums(quorum: number, apart: readonly number[]): ReadonlySet<numbe
   };
   const workload = { ...config.workload, clients: 6 };
   const commands = [{ at: seconds(1), command: { kind: "partition", groups: [group] } as const }];
-  const inputs = { modelVersion: MODEL_VERSION, config: { ...config, cluster, workload }, commands };
+  const inputs = { config: { ...config, cluster, workload }, commands };
   const chronicle = recordChronicle(new Timeline(inputs, CONTENDED_DATASET), {
     from: ZERO,
     to: seconds(3),

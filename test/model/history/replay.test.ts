@@ -10,7 +10,6 @@ import { checkScenario, compileScenario } from "../../../src/data/scenarios/scen
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import type { Verdict } from "../../../src/model/protocol/guarantees/verdict.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -21,7 +20,7 @@ function inputsOf(file: unknown): { readonly inputs: RunInputs; readonly until: 
   const made = checked.ok ? compileScenario(checked.value) : checked;
   if (!made.ok) throw new Error(made.problem);
   const { config, commands, until } = made.value;
-  return { inputs: { modelVersion: MODEL_VERSION, config, commands }, until };
+  return { inputs: { config, commands }, until };
 }
 
 /** Runs to the end, recording the hash after every event and at the first violation of each guarantee. */

@@ -6,7 +6,6 @@ import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { measuringScene } from "../../../src/data/scenarios/lessons/questionTemplates.ts";
 import { planScenes } from "../../../src/model/history/scenePlan.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { Scene } from "../../../src/model/protocol/lessons/lessonScenes.ts";
 import { isLongSuite } from "../../support/cases.ts";
@@ -19,7 +18,7 @@ function plan(
   scenes: readonly Scene[],
   commands: readonly TimedCommand[] = [{ at: seconds(6), command: { kind: "crash", replicaId: replicaId(1) } }],
 ) {
-  return planScenes({ modelVersion: MODEL_VERSION, config, commands }, dataset, scenes, seconds(12));
+  return planScenes({ config, commands }, dataset, scenes, seconds(12));
 }
 
 it("has no answer if the reveal precedes the question", () => {

@@ -4,7 +4,6 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { withAdjustedScript, withUserCommand } from "../../../src/model/history/script.ts";
 import type { Command, Setting, TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { settingNames } from "../../../src/model/protocol/config/settingParts.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
@@ -22,7 +21,7 @@ function userCommand(at: number, command: Command): TimedCommand {
 }
 
 function runOf(...commands: readonly TimedCommand[]): RunInputs {
-  return { modelVersion: MODEL_VERSION, config, commands };
+  return { config, commands };
 }
 
 function rates(writesPerSecond: number, readsPerSecond: number, searchesPerSecond: number): Setting {

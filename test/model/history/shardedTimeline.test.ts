@@ -7,7 +7,6 @@ import { capturePosition } from "../../../src/model/cluster/run.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/defaults.ts";
 import { type RunInputs, type SeekDestination, totalEvents } from "../../../src/model/protocol/session.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -25,7 +24,7 @@ function inputsOf(seed: number, trouble = seed): RunInputs {
     { at: seconds(7.95), command: { kind: "addMachine" } },
   ];
   const commands = [...randomMachineFaults(trouble, 4, seconds(8)), ...changes].sort((a, b) => a.at - b.at);
-  return { modelVersion: MODEL_VERSION, config, commands };
+  return { config, commands };
 }
 
 function observableState(run: Replay["run"]) {

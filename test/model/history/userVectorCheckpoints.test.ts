@@ -11,7 +11,6 @@ import { PACK_RULES, packRun, resumeFromSnapshot } from "../../../src/model/hist
 import { replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 
 describe("a run with user-entered vectors", () => {
@@ -29,7 +28,7 @@ describe("a run with user-entered vectors", () => {
         draft: { kind: "put", id: "mine", values, payload },
       } as const;
       const commands = [{ at: seconds(1), command }];
-      const run = replay({ modelVersion: MODEL_VERSION, config, commands }, dataset, seconds(3));
+      const run = replay({ config, commands }, dataset, seconds(3));
       return resumeFromSnapshot(packRun(run, pool).unpack(), dataset).state;
     });
     const [first, second] = standings.map((state) => {
@@ -54,7 +53,7 @@ describe("a run with user-entered vectors", () => {
       { at: seconds(1), command: { kind: "write", client, draft: { kind: "put", id: "mine", values, payload } } },
       { at: seconds(1.5), command: { kind: "search", client, values, k: 4 } },
     ];
-    const inputs = { modelVersion: MODEL_VERSION, config, commands };
+    const inputs = { config, commands };
     const timeline = new Timeline(inputs, dataset, 100);
     const run = new InlineRun(config, dataset);
     for (const { at, command } of commands) {

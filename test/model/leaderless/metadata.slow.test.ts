@@ -9,7 +9,6 @@ import { configOfSetup } from "../../../src/drill/clusterSetup.ts";
 import { setupOfConfig } from "../../../src/drill/setupOfConfig.ts";
 import { createRun } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -147,7 +146,7 @@ describe.each([
     const actions = [fail("pause", 2, { for: "5s" }), { at: "2s", do: "setLeaderless", repairDelay: "1s" }];
     const scenario = compileTestScenario(buildFile(cluster, actions, shards));
     expect((await runScenarioOverChannels(scenario)).report.runHash).toBe(runScenario(scenario).report.runHash);
-    const inputs = { modelVersion: MODEL_VERSION, config: scenario.config, commands: scenario.commands };
+    const inputs = { config: scenario.config, commands: scenario.commands };
     const content = await sessionToRunContent(await openPausedSession(inputs, seconds(8)));
     expect(await hashAfterReopening(roundTripDocument(content))).toBe(content.moment.hash);
   });

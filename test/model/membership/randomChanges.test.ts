@@ -37,17 +37,9 @@ describe("random membership changes", () => {
     expect(findViolationsAtRest(runMembershipFuzz(seed, 30, randomMembershipConfig(seed), drawShortWait))).toEqual([]);
   });
 
-  it.each([
-    ["complete", []],
-    [undefined, [expect.stringContaining("FreshReads"), expect.stringContaining("Linearizability")]],
-  ] as const)(
-    "with membershipChecks %s, a quorum read during the replacement of an only voter breaks %j",
-    (membershipChecks, faults) => {
-      const config = randomMembershipConfig(2_000_010);
-      const group = runMembershipFuzz(2_000_010, 30, { ...config, cluster: { ...config.cluster, membershipChecks } });
-      expect(findViolationsAtRest(group)).toEqual(faults);
-    },
-  );
+  it("keep a quorum read fresh during the replacement of an only voter", () => {
+    expect(findViolationsAtRest(runMembershipFuzz(2_000_010, 30, randomMembershipConfig(2_000_010)))).toEqual([]);
+  });
 
   it("give one hash event by event, in windows, and in a copy made among the changes", () => {
     for (const seed of seeds(caseCount(60, 1))) {

@@ -4,17 +4,16 @@ import { assertDefined } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
-import type { ClusterConfig, LinkQuality } from "../../../src/model/protocol/config/config.ts";
+import type { LinkQuality } from "../../../src/model/protocol/config/config.ts";
 import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import { bytesOfDisk } from "../../../src/model/protocol/network/byteSizes.ts";
 import { MembershipRun, membershipTestConfig, r1, r2, r3, r4 } from "../../support/membershipScenarios.ts";
 
 /** Wipes r3 after one second and gives its link from the leader the quality `line`. */
-function wiped(line: Partial<LinkQuality>, copying: ClusterConfig["copying"], until: number) {
+function wiped(line: Partial<LinkQuality>, until: number) {
   const rules = { preVote: false, checkQuorum: false };
   const config = membershipTestConfig({
     rules,
-    cluster: { copying },
     workload: { dataset: "products", writesPerSecond: 5 },
   });
   const group = new MembershipRun(config, datasetByName("products"));
@@ -27,7 +26,7 @@ function wiped(line: Partial<LinkQuality>, copying: ClusterConfig["copying"], un
 
 describe("the snapshot for a wiped replica", () => {
   it.each([500_000, 250_000, 30_000])("transfers at close to %i bytes per second without an election", (bandwidth) => {
-    const { group, took, bytes } = wiped({ bandwidth }, "pipelined", 2 + 600_000 / bandwidth);
+    const { group, took, bytes } = wiped({ bandwidth }, 2 + 600_000 / bandwidth);
     expect(took).toBeGreaterThan(bytes / bandwidth);
     // Heartbeats and headers use 5% of the slowest link.
     expect(took).toBeLessThan((1.05 * bytes) / bandwidth + 0.15);
@@ -37,14 +36,8 @@ describe("the snapshot for a wiped replica", () => {
     );
   });
 
-  it("takes over ten times as long with the legacy transfer", () => {
-    const { took = 0 } = wiped({ bandwidth: 500_000 }, "pipelined", 3);
-    expect(wiped({ bandwidth: 500_000 }, undefined, 1 + 10 * took).group.facts("snapshotInstalled")).toEqual([]);
-    expect(took).toBeGreaterThan(0.5);
-  });
-
   it("arrives over a line that loses, repeats and reorders messages", () => {
-    expect(wiped({ loss: 0.15, duplication: 0.1, reordering: 0.2 }, "pipelined", 6).took).toBeLessThan(5);
+    expect(wiped({ loss: 0.15, duplication: 0.1, reordering: 0.2 }, 6).took).toBeLessThan(5);
   });
 });
 

@@ -4,14 +4,13 @@ import { assertDefined } from "../../../src/base/assert.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 
-function membersAtEnd(cancelledAt: string, cluster: object) {
+function membersAtEnd(cancelledAt: string) {
   const { config, commands, until } = compileTestScenario({
     format: "replicascope-scenario",
     version: 1,
-    cluster: { replicas: 2, leader: "r1", mode: "async", controller: {}, ...cluster },
+    cluster: { replicas: 2, leader: "r1", mode: "async", controller: {} },
     network: { latency: { constant: "10ms" } },
     workload: { dataset: "colours" },
     actions: [
@@ -22,7 +21,7 @@ function membersAtEnd(cancelledAt: string, cluster: object) {
     ],
     until: "8s",
   });
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs = { config, commands };
   const dataset = datasetByName("colours");
   const run = replay(inputs, dataset, until, createRun(inputs, dataset));
   return committedMembers(assertDefined(run.clusters[0], "the cluster").state);
@@ -33,10 +32,6 @@ describe.each([
   ["was committed before the cancellation", "2555ms"],
 ])("a learner that %s", (_, cancelledAt) => {
   it("is removed again", () => {
-    expect(membersAtEnd(cancelledAt, {})).toEqual({ voters: [1, 2], learners: [] });
-  });
-
-  it("stays a member in a legacy run", () => {
-    expect(membersAtEnd(cancelledAt, { membershipChecks: "partial" })).toEqual({ voters: [1, 2], learners: [3] });
+    expect(membersAtEnd(cancelledAt)).toEqual({ voters: [1, 2], learners: [] });
   });
 });

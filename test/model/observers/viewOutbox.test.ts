@@ -6,7 +6,6 @@ import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { bufferRecallSample, createOutbox, OUTBOX_LIMIT } from "../../../src/model/observers/viewOutbox.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { isLongSuite } from "../../support/cases.ts";
 
@@ -18,7 +17,7 @@ it.runIf(isLongSuite)("keeps an early crash and the peak lag after twenty minute
   const usual = defaultRun(7);
   // Colour vectors have only three dimensions, which keeps searches cheap.
   const config = { ...usual, workload: { ...usual.workload, dataset: "colours" as const } };
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs = { config, commands };
   const { outbox } = monitorOf(replay(inputs, datasetByName("colours"), seconds(1_200)).state);
   for (const list of [outbox.events, outbox.lanes, outbox.writes])
     expect(list.length).toBeLessThanOrEqual(OUTBOX_LIMIT);

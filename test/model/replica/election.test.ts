@@ -309,21 +309,6 @@ describe("thesis 9.6: the pre-vote option", () => {
 });
 
 describe("thesis 6.2: the check-quorum option", () => {
-  it("a leader that hears no majority for an election timeout steps down", () => {
-    const cluster = { quorumCheck: undefined };
-    const leader = aLeader({ id: r1, currentTerm: 2, rules: { checkQuorum: true }, cluster });
-    const elected = leader.electionTimerSetAt;
-    step(leader, timerFired("heartbeat"), addTime(elected, millis(300)));
-    expect(leader.role).toBe("leader");
-    const { effects } = step(leader, timerFired("heartbeat"), addTime(elected, millis(301)));
-    expect(leader.role).toBe("follower");
-    const { currentTerm } = leader;
-    expect(reported(effects)).toMatchObject([
-      { kind: "steppedDown", reason: "noQuorum", term: currentTerm, newTerm: currentTerm },
-    ]);
-    expect(sentMessages(effects)).toEqual([]);
-  });
-
   it("a leader that counts at intervals steps down when nobody answered in the last one", () => {
     const leader = aLeader({ id: r1, currentTerm: 2, rules: { checkQuorum: true } });
     const elected = leader.electionTimerSetAt;

@@ -6,7 +6,6 @@ import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { LOG_CAPACITY } from "../../../src/model/protocol/replication/log.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -71,7 +70,7 @@ it("rejects an interval beyond the limit", () => {
 
 /** Compares every replica's searchable items with its log, in copies of the run. Returns the last searchable index. */
 function checkSearchableItems(file: object, stepMs: number, untilMs: number): number {
-  const inputs = { ...compileTestScenario(file), modelVersion: MODEL_VERSION };
+  const inputs = { ...compileTestScenario(file) };
   const dataset = datasetByName("products");
   let run = replay(inputs, dataset, millis(0));
   let highest = 0;

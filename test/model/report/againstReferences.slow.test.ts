@@ -6,7 +6,6 @@ import { micros } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
 import { combineObservers } from "../../../src/model/observers/combineObservers.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
@@ -30,7 +29,7 @@ const SEEDS = Array.from({ length: caseCount(100, 5) }, (_, at) => at + 1);
 /** Runs a scenario one instant at a time, and samples the references after each. */
 function runWithReferences(file: object) {
   const { config, commands, until } = compileTestScenario(file);
-  const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+  const inputs = { config, commands: [] };
   const dataset = datasetByName(config.workload.dataset);
   const run = replay(inputs, dataset, micros(-1), createRun(inputs, dataset, REPORT_MONITORING));
   const busy = run instanceof ShardedRun ? new ReferenceBusy(run.sharded) : undefined;

@@ -166,10 +166,9 @@ describe("a replica move", () => {
   });
 
   /** Milliseconds needed to send a large replica's disk to another machine. */
-  function moveTime(copying: "pipelined" | undefined, loss: number): number {
+  function moveTime(loss: number): number {
     const network = { ...DEFAULT_NETWORK, quality: { ...DEFAULT_NETWORK.quality, loss } };
-    const parts = { network, cluster: { ...DEFAULT_CLUSTER, copying } };
-    const run = new ShardedRun(shardedTestConfig(1, { count: 1, machines: 4 }, parts), datasetByName("products"));
+    const run = new ShardedRun(shardedTestConfig(1, { count: 1, machines: 4 }, { network }), datasetByName("products"));
     run.runUntil(seconds(3));
     run.command({ kind: "removeMachine", machine: replicaId(1) });
     const { state } = run.sharded;
@@ -180,12 +179,8 @@ describe("a replica move", () => {
     return waited;
   }
 
-  it("is faster with pipelining than with the legacy transfer", () => {
-    expect(moveTime("pipelined", 0)).toBeLessThan(0.8 * moveTime(undefined, 0));
-  });
-
   it("sends lost chunks again", () => {
-    expect(moveTime("pipelined", 0.1)).toBeGreaterThan(2 * moveTime("pipelined", 0));
+    expect(moveTime(0.1)).toBeGreaterThan(2 * moveTime(0));
   });
 
   it("keeps the replica stopped even if a script restarts its machine", () => {

@@ -94,7 +94,7 @@ describe.each(SEEDS)("a client of a sharded cluster, seed %i", (seed) => {
   it("queries a slow machine less with least-busy routing", () => {
     const shareOfSlow = (routing: Routing) => {
       // Disable hedged reads and lasting avoidance so that only routing matters.
-      const patient = { ...workload, askAgainAfter: ZERO, onLateReply: undefined };
+      const patient = { ...workload, askAgainAfter: ZERO };
       const run = storeOf(routing, { cluster: busy, workload: patient });
       run.command({ kind: "slow", replicaId: replicaId(2), factor: 3 });
       return shareOf(firstAsked(run, 15), ({ machine }) => machine === 2);

@@ -174,21 +174,14 @@ describe("the layer above the shards", () => {
     expect(run.sharded.state.router.openRequests.length).toBeLessThan(2);
   });
 
-  it.each([
-    ["leaves a former partition as it is", {}, [true, true, true, true, true, true]],
-    [
-      "ended a former partition everywhere in older runs",
-      { faults: "together" },
-      [false, true, true, true, false, false],
-    ],
-  ] as const)("isolates only the named machine, and %s", (_, way, expected) => {
-    const run = new ShardedRun(shardedTestConfig(1, {}, way), tinyDataset);
+  it("isolates only the named machine, and leaves a former partition as it is", () => {
+    const run = new ShardedRun(shardedTestConfig(1), tinyDataset);
     const cutIn = () =>
       run.clusters.map(({ state }) => [...state.network.links.values()].some(({ isDisconnected }) => isDisconnected));
     run.command({ kind: "partition", groups: [[replicaId(1)]] });
     expect(cutIn()).toEqual([true, false, false, false, true, true]);
     run.command({ kind: "isolate", replicaId: replicaId(4) });
-    expect(cutIn()).toEqual(expected);
+    expect(cutIn()).toEqual([true, true, true, true, true, true]);
   });
 
   it("lets the user delete an item of any shard", () => {

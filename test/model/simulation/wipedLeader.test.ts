@@ -47,7 +47,6 @@ function runRandomWipes(seed: number) {
     replicas: replicas.length,
     mode: pick("quorum", "sync", "sync", "async"),
     fsyncTime: pick("0s", "0s", "20ms"),
-    copying: pick("pipelined", "repeated"),
     rules: { preVote: pick(false, true), checkQuorum: pick(false, true) },
   };
   const network = pick({}, { duplication: 0.1, reordering: 0.2 });
@@ -63,11 +62,6 @@ describe("a replica that was elected with an empty disk", () => {
 
   it("follows the next leader", () => {
     expect(run({ cluster: { replicas: 2 }, actions })).toMatchObject({ writesResume: true, liveness: { holds: true } });
-  });
-
-  it("blocks all writes in a legacy run, which violates liveness", () => {
-    const cluster = { replicas: 2, wipedLeader: "stalls" };
-    expect(run({ cluster, actions })).toMatchObject({ writesResume: false, liveness: { holds: false } });
   });
 
   it("never blocks writes after random wipes and changes of leader", () => {

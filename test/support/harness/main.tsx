@@ -14,6 +14,7 @@ import {
   measureShardingInWorker,
   planInWorker,
   planManyInWorker,
+  computeHashInWorker,
 } from "../../../src/host/planClient.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
@@ -42,6 +43,7 @@ const services = {
   planLessons: planManyInWorker,
   measureExercises: measureExercisesInWorker,
   judgePuzzle: judgePuzzleInWorker,
+  computeHashAt: computeHashInWorker,
   readFileInWorker,
   embeddingService,
 };

@@ -12,13 +12,10 @@ import { indexShape, leaderlessShape, membershipShape } from "../config/clusterO
 import { electionTimers } from "../config/initialLogOptions.ts";
 import { qualityShape } from "../config/networkSchema.ts";
 import { loadBalancing, queueOrder, retries, retryBackoff, retryBudget } from "../overload/overloadOptions.ts";
-import { ALIASES, type AliasedName, type OldSpelling } from "../parsing/aliases.ts";
 import {
-  aliasedField,
   type CodecShape,
   type Decoded,
   defineCodec,
-  deprecatedSpellingOf,
   listCodec,
   objectCodec,
   optionalField,
@@ -144,30 +141,6 @@ const leftOut = z.union([booleanSchema, listSchema(oneOf(SETTING_OPTION_NAMES), 
 const settingAction = <Name extends string, Keys extends CodecShape>(name: Name, keys: Keys) =>
   verb(name, keys, { leftOut: z.optional(leftOut) });
 
-/** The two spellings of an action that changes settings. Both decode to the kind of the old spelling. */
-function aliasedSettingAction<Name extends AliasedName, Keys extends CodecShape>(name: Name, keys: Keys) {
-  const oldName: OldSpelling<Name> = ALIASES[name].oldName;
-  const [current, legacy] = [settingAction(name, keys), settingAction(oldName, keys)];
-  const read: typeof legacy.read = (file) => legacy.read({ ...file, do: oldName });
-  return [
-    { schema: current.schema, read, write: legacy.write },
-    { ...legacy, schema: legacy.schema.check(deprecatedSpellingOf(name)) },
-  ] as const;
-}
-
-/**
- * The released types promise that every `setAskAgain` has `askAgainAfter`. To keep that true, parsing turns a
- * `setAskAgain` that has `hedgeAfter` into a `setHedgeAfter`.
- */
-function hedgeActions() {
-  const [current, legacy] = aliasedSettingAction("setHedgeAfter", aliasedField("hedgeAfter", durationCodec));
-  const rename = z.overwrite<{ do: string; hedgeAfter?: string | undefined }>((action) =>
-    action.hedgeAfter === undefined ? action : { ...action, do: "setHedgeAfter" },
-  );
-  const check = legacy.schema.check(rename, z.meta({ required: ["do", "askAgainAfter"] }));
-  return [current, { ...legacy, schema: check as typeof check & z.ZodMiniType<{ askAgainAfter: string }> }] as const;
-}
-
 /** A crash command has this field only when it is false. The app always writes it to files. */
 const silent = defineCodec(
   z.optional(booleanSchema),
@@ -289,7 +262,7 @@ export const actionCodec = unionCodec(
     /** Which replica of a shard clients query. */
     settingAction("setRouting", { routing: oneOf(ROUTINGS) }),
     /** How long a sharded cluster's client waits before it hedges a read to another replica. 0s disables hedging. */
-    ...hedgeActions(),
+    settingAction("setHedgeAfter", { hedgeAfter: durationCodec }),
     settingAction("setRetries", { retries, retryBackoff, retryBudget }),
     settingAction("setLoadBalancing", { loadBalancing }),
     settingAction("setQueueTimeout", { queueTimeout: durationCodec }),
@@ -308,7 +281,7 @@ export const actionCodec = unionCodec(
       perSecond: withDefault(numberInLimit(LIMITS.reembedRate), 20),
     }),
     /** Repeats a fault at regular intervals, each time for a target chosen by the run. "none" ends this. */
-    ...aliasedSettingAction("randomFaults", {
+    settingAction("randomFaults", {
       fault: oneOf(["none", "crash", "pause", "slow", "isolate", "refuseWrites"]),
       interval: renamedField("every", optionalField(durationCodec)),
       lasts: optionalField(durationCodec),
@@ -385,4 +358,12 @@ const actions = z.array(actionCodec.schema);
 /** Parses the actions of a lesson button, which the lesson stores as untyped JSON. */
 export function parseActions(file: readonly unknown[]): EncodedAction[] {
   return actions.parse(file);
+}
+
+/** Without shards, a crash by default kills only the process, so the machine still refuses requests. */
+export function defaultToProcessCrashes(actions: readonly EncodedAction[]): EncodedAction[] {
+  return actions.map((action) => {
+    const isCrash = action.do === "crash" || (action.do === "randomFaults" && action.fault === "crash");
+    return isCrash && action.silent === undefined ? { ...action, silent: false } : action;
+  });
 }

@@ -6,7 +6,6 @@ import { shardName, shardNamed } from "../../../model/protocol/shards/shards.ts"
 import { parseDuration } from "../../formats/duration.ts";
 import { indexShape } from "../config/clusterOptions.ts";
 import { findRangeProblem } from "../config/optionFields.ts";
-import { ALIASES, isRandomFaults } from "../parsing/aliases.ts";
 import { isMessageKind, MESSAGE_KINDS, toOptionName } from "../parsing/modelNames.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { buildShardsConfig } from "../shards/shardsSchema.ts";
@@ -145,13 +144,17 @@ function targetProblem(topology: Topology, path: JsonPath, action: TargetFields)
   return problemAt([...path, "label"], message);
 }
 
+/** The settings whose command is named differently from their action. */
+const COMMAND_KINDS = { link: "setLink", randomFaults: "setGameDay", setHedgeAfter: "setAskAgain" } as const;
+
 /** `leftOut` may list only settings that the action changes. */
 function leftOutProblem(path: JsonPath, action: EncodedAction): Problem {
   if (!("leftOut" in action) || !Array.isArray(action.leftOut)) return undefined;
-  const kind = action.do === "link" ? "setLink" : isRandomFaults(action) ? "setGameDay" : action.do;
-  const keys: readonly string[] = partsOf({ kind: kind === "setHedgeAfter" ? ALIASES[kind].oldName : kind }).map(
-    toOptionName,
-  );
+  const kind =
+    action.do === "link" || action.do === "randomFaults" || action.do === "setHedgeAfter"
+      ? COMMAND_KINDS[action.do]
+      : action.do;
+  const keys: readonly string[] = partsOf({ kind }).map(toOptionName);
   if (keys.length === 0) return problemAt([...path, "leftOut"], "must be true or false", action.leftOut);
   return findFirstProblem(action.leftOut, (key, index) =>
     keys.includes(key) ? undefined : problemAt([...path, "leftOut", index], `must be one of ${keys.join(", ")}`, key),

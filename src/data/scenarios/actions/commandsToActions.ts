@@ -14,10 +14,10 @@ import { encodeSearchAction, encodeWriteAction, type ScenarioStep } from "./requ
 type ActionValue = Parameters<typeof form.write>[0];
 
 function randomFaultsAction(plan: RandomFaultPlan | undefined): ActionValue {
-  if (plan === undefined) return { kind: "gameDay", fault: "none" };
+  if (plan === undefined) return { kind: "randomFaults", fault: "none" };
   const { fault, every, lasts, byZone } = plan;
   return {
-    kind: "gameDay",
+    kind: "randomFaults",
     fault: fault.kind,
     every,
     lasts,
@@ -77,6 +77,8 @@ function actionOf(command: ScenarioStep, config: RunConfig): ActionValue {
     }
     case "setSearchIndex":
       return { kind: "setSearchIndex", ...encodeIndexOptions(command.index) };
+    case "setAskAgain":
+      return { kind: "setHedgeAfter", hedgeAfter: command.askAgainAfter };
     case "setGameDay":
       return randomFaultsAction(command.plan);
     case "setNetwork":

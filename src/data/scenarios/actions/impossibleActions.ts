@@ -6,7 +6,6 @@ import type { Command } from "../../../model/protocol/commands.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { validateVector } from "../../../model/vector/embedding.ts";
 import { datasetByName, datasetForWorkload } from "../../datasets/dataset.ts";
-import { spellingIn } from "../parsing/aliases.ts";
 import {
   type JsonPath,
   problemAt,
@@ -27,6 +26,7 @@ const OPTION_PATHS: ReadonlyMap<string, JsonPath> = new Map<string, JsonPath>([
   ["replicaId", ["replica"]],
   ["jitter", ["latency"]],
   ["every", ["interval"]],
+  ["askAgainAfter", ["hedgeAfter"]],
 ]);
 
 /** The command of a step. Replica 1 stands for a replica that the run finds only when the step is due. */
@@ -80,7 +80,7 @@ export function findImpossibleAction(
       invalidVectorProblem(config, command));
   if (problem === undefined) return undefined;
   const { field, message } = problem;
-  const keys = OPTION_PATHS.get(field) ?? [spellingIn(action, field)];
+  const keys = OPTION_PATHS.get(field) ?? [field];
   const value = valueAt(action, keys);
   const sentence = (explainUnsupportedStep(step, config) ?? message).replace(/\.$/, "");
   const path = ["actions", position];

@@ -1,11 +1,11 @@
 /** Applies assignments such as `cluster.writeQuorum=2` or `ttl=20` to a scenario, for `--set` and for the drill's suggestions. */
 import { replicaIds } from "../../../base/ids.ts";
 import { DEFAULT_SHARDS, machineName, spreadOverZones } from "../../../model/protocol/shards/shards.ts";
+import { upgradeOptionPath } from "../../upgrade/upgradeScenario.ts";
 import { expandSettings } from "../databases/databaseSettings.ts";
 import { expandPreset } from "../databases/presetOptions.ts";
 import { AssignmentError, splitKey, yieldToFlags } from "../databases/settingOverrides.ts";
-import { otherSpellingAt } from "../parsing/aliases.ts";
-import { checkScenario, type ScenarioResult } from "../scenario.ts";
+import { type CheckedScenario, checkScenario } from "../scenario.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { readOption } from "./optionPaths.ts";
 
@@ -43,11 +43,8 @@ function setAtPath(value: unknown, path: readonly string[], leaf: unknown, depth
   if (isPosition && entries.length === 0) throw listPositionError(path, depth, 0);
   const innerValue = entries.find(([name]) => name === key)?.[1];
   if (leaf === null && value === undefined) return undefined;
-  const overridden = otherSpellingAt(path.slice(0, depth + 1));
-  const keptEntries = entries.filter(([name]) => name !== overridden);
-  if (leaf === null && depth === path.length - 1)
-    return Object.fromEntries(keptEntries.filter(([name]) => name !== key));
-  return Object.fromEntries([...keptEntries, [key, setAtPath(innerValue, path, leaf, depth + 1)]]);
+  if (leaf === null && depth === path.length - 1) return Object.fromEntries(entries.filter(([name]) => name !== key));
+  return Object.fromEntries([...entries, [key, setAtPath(innerValue, path, leaf, depth + 1)]]);
 }
 
 /**
@@ -90,14 +87,17 @@ function coversMachines(zones: Readonly<Record<string, readonly string[]>>, coun
   );
 }
 
-function applyAndCheck(file: ScenarioFile, settings: readonly SweptSetting[]): ScenarioResult<ScenarioFile> {
+function applyAndCheck(file: ScenarioFile, settings: readonly SweptSetting[]): CheckedScenario {
   return checkScenario(
-    settings.reduce<unknown>((updated, { key, value }) => setAtPath(updated, splitKey(key), value), file),
+    settings.reduce<unknown>(
+      (updated, { key, value }) => setAtPath(updated, splitKey(upgradeOptionPath(key)), value),
+      file,
+    ),
   );
 }
 
 /** Applies the settings and validates the resulting scenario. Throws an {@link AssignmentError} for one that cannot be applied. */
-export function applySettings(file: ScenarioFile, settings: readonly SweptSetting[]): ScenarioResult<ScenarioFile> {
+export function applySettings(file: ScenarioFile, settings: readonly SweptSetting[]): CheckedScenario {
   // `nprobe` applies only when items are sharded by similarity.
   const probes = isByHash(settings) ? [{ key: "shards.nprobe", value: undefined }] : [];
   const base = yieldToFlags(file, new Map(settings.map(({ key, value }) => [key, value])));
@@ -106,7 +106,7 @@ export function applySettings(file: ScenarioFile, settings: readonly SweptSettin
   if (!result.ok || removals.length === 0) return result;
   // The preset may supply the removed options again.
   const expandedFile = expandPreset(expandSettings(result.value).file);
-  return removals.some(({ key }) => readOption(expandedFile, key) !== undefined)
+  return removals.some(({ key }) => readOption(expandedFile, upgradeOptionPath(key)) !== undefined)
     ? applyAndCheck(expandedFile, removals)
     : result;
 }

@@ -9,20 +9,7 @@ import { defaultQuorum } from "./defaults.ts";
 
 export function buildCluster(file: ScenarioFile): ClusterConfig {
   const quorum = defaultQuorum(file);
-  const {
-    quorumCheck = "interval",
-    copying = "pipelined",
-    recovery = "replay",
-    rollingRestart = "safe",
-    restartQuorum = "complete",
-    wipedLeader = "rejoins",
-    siblingLookup = "all",
-    membershipChecks = "complete",
-    predecessorTimeout,
-    fetchGrace,
-    metadata,
-    ...options
-  } = clusterCodec.read(file.cluster ?? {});
+  const { predecessorTimeout, fetchGrace, metadata, ...options } = clusterCodec.read(file.cluster ?? {});
   const { visitTime = defaultVisitTime(options.scanTime) } = options;
   return {
     ...DEFAULT_CLUSTER,
@@ -32,14 +19,6 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     ...(Boolean(predecessorTimeout) && { predecessorTimeout }),
     ...(Boolean(fetchGrace) && { fetchGrace }),
     ...(metadata && { metadata }),
-    quorumCheck: quorumCheck === "silence" ? undefined : quorumCheck,
-    copying: copying === "repeated" ? undefined : copying,
-    recovery: recovery === "waitForLeader" ? undefined : recovery,
-    rollingRestart: rollingRestart === "unchecked" ? undefined : rollingRestart,
-    restartQuorum: restartQuorum === "countOnly" ? undefined : restartQuorum,
-    wipedLeader: wipedLeader === "stalls" ? undefined : wipedLeader,
-    siblingLookup: siblingLookup === "newerOnly" ? undefined : siblingLookup,
-    membershipChecks: membershipChecks === "partial" ? undefined : membershipChecks,
     visitTime: visitTime === ZERO ? undefined : visitTime,
   };
 }

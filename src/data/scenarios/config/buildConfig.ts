@@ -19,7 +19,7 @@ import { scenarioDataset } from "../requiredDataFile.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { buildShardsConfig, zonesAsRegions } from "../shards/shardsSchema.ts";
 import { buildCluster } from "./buildCluster.ts";
-import { clientCountOf, workloadRates } from "./defaults.ts";
+import { clientCountOf, DEFAULT_SEED, workloadRates } from "./defaults.ts";
 import { type NetworkOptions, network, overrideLinkQuality } from "./networkSchema.ts";
 import { workloadCodec } from "./workloadSchema.ts";
 
@@ -105,14 +105,7 @@ function buildNetwork(file: ScenarioFile, cluster: ClusterConfig): NetworkConfig
 }
 
 function buildWorkload(file: ScenarioFile, hedgeInputs: Omit<HedgeDelayInputs, "clientTimeout" | "k">): WorkloadConfig {
-  const {
-    embedding = DEFAULT_EMBEDDING,
-    findLeaderAfter,
-    leaderProbes = "whenSilent",
-    readFailover = "allReplicas",
-    onLateReply = "keepAvoiding",
-    ...options
-  } = workloadCodec.read(file.workload ?? {});
+  const { embedding = DEFAULT_EMBEDDING, findLeaderAfter, ...options } = workloadCodec.read(file.workload ?? {});
   const { clientTimeout = DEFAULT_WORKLOAD.clientTimeout, k = DEFAULT_WORKLOAD.k } = options;
   const hedgeDelay = defaultHedgeDelay({ ...hedgeInputs, clientTimeout, k });
   return {
@@ -120,9 +113,6 @@ function buildWorkload(file: ScenarioFile, hedgeInputs: Omit<HedgeDelayInputs, "
     askAgainAfter: hedgeDelay,
     ...options,
     findLeaderAfter: findLeaderAfter === ZERO ? undefined : (findLeaderAfter ?? hedgeDelay),
-    leaderProbes: leaderProbes === "whenOverdue" ? undefined : leaderProbes,
-    readFailover: readFailover === "once" ? undefined : readFailover,
-    onLateReply: onLateReply === "stopAvoiding" ? undefined : onLateReply,
     dataset: scenarioDataset(file) ?? DEFAULT_WORKLOAD.dataset,
     ...(embedding === "onlyLetters" ? {} : { embedding }),
     ...workloadRates(file),
@@ -130,11 +120,8 @@ function buildWorkload(file: ScenarioFile, hedgeInputs: Omit<HedgeDelayInputs, "
 }
 
 /** The configuration of a scenario's run, with another `seed` if given. A vector file must already be loaded. */
-export function buildRunConfig(sourceFile: ScenarioFile, seed: number = sourceFile.seed ?? 1): RunConfig {
+export function buildRunConfig(sourceFile: ScenarioFile, seed: number = sourceFile.seed ?? DEFAULT_SEED): RunConfig {
   const file = expandPreset(expandSettings(sourceFile).file);
-  const clocks = file.clocks === "sinceZero" ? { clocks: file.clocks } : {};
-  const faults = file.faults === "together" ? { faults: file.faults } : {};
-  const reach = file.reach === "narrow" ? { reach: file.reach } : {};
   const cluster = buildCluster(file);
   const network = buildNetwork(file, cluster);
   const shards = file.shards === undefined ? {} : { shards: buildShardsConfig(file.shards) };
@@ -144,8 +131,5 @@ export function buildRunConfig(sourceFile: ScenarioFile, seed: number = sourceFi
     network,
     workload: buildWorkload(file, { cluster, network, ...shards }),
     ...shards,
-    ...reach,
-    ...clocks,
-    ...faults,
   };
 }

@@ -5,6 +5,7 @@ import { defaultQuorumSize } from "../../../model/protocol/replication/quorumSiz
 import { parseDuration } from "../../formats/duration.ts";
 import type { ScenarioFile } from "../schema.ts";
 
+export const DEFAULT_SEED = 1;
 const DEFAULT_UNTIL = seconds(60);
 
 export function replicaCountOf(file: ScenarioFile): number {
@@ -25,7 +26,7 @@ export function defaultQuorum(file: ScenarioFile): number {
 }
 
 /** Rates of the workload in requests per second. If the file has a `workload`, missing rates are zero. */
-export function workloadRates({ workload }: ScenarioFile) {
+export function workloadRates({ workload }: Pick<ScenarioFile, "workload">) {
   const { writesPerSecond = 0, readsPerSecond = 0, searchesPerSecond = 0 } = workload ?? DEFAULT_WORKLOAD;
   return { writesPerSecond, readsPerSecond, searchesPerSecond };
 }

@@ -71,7 +71,7 @@ export function durationOption(range: DurationRange, facts: OptionMetadata<Micro
   return { ...option(durationCodec, facts), range };
 }
 
-/** Leaves out legacy options and old spellings, which are plain fields. */
+/** Leaves out plain fields, which have no row in the reference. */
 export function listOptionFields(shape: CodecShape): readonly (readonly [name: string, field: OptionField])[] {
   return Object.entries(shape).filter((entry): entry is [string, OptionField] => "metadata" in entry[1]);
 }

@@ -1,11 +1,11 @@
-/** The schema of a scenario's `workload` section. Fields without `option` are legacy options. */
+/** The schema of a scenario's `workload` section. */
 
 import * as z from "zod/mini";
 import { DEFAULT_WORKLOAD } from "../../../model/protocol/config/defaults.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { MAX_DIMENSION, MAX_ROWS } from "../../readers/vectorTable.ts";
 import { loadBalancing, retries, retryBackoff, retryBudget } from "../overload/overloadOptions.ts";
-import { aliasedField, objectCodec, withChecks } from "../parsing/codecs.ts";
+import { objectCodec, renamedField, withChecks } from "../parsing/codecs.ts";
 import {
   integerInLimit,
   integerWithin,
@@ -47,7 +47,7 @@ const dataFile = strictRecord({
   textColumn: z.optional(nonEmptyString),
   embedder,
   queryEmbedder: embedder,
-  textVersion: z.optional(z.literal([1, 2], "must be 2, or 1 to read and embed texts as release 0.8.0 did")),
+  textVersion: z.optional(z.literal([1, 2], "must be 1 or 2")),
   /** The character between the cells of a text file. A space stands for any number of spaces and tabs. */
   separator: z.optional(z.string().check(z.regex(/^.$/s, "must be one character"))),
   encoding: z.optional(nonEmptyString),
@@ -106,19 +106,18 @@ export const workloadShape = {
     default: DEFAULT_WORKLOAD.arrivals,
     description: "Whether requests arrive at regular or random intervals.",
   }),
-  /**
-   * How requests rotate over clients: separately for writes, reads and searches ("each"), or in one shared rotation
-   * ("together").
-   */
-  dealing: z.optional(oneOf(["each", "together"])),
+  dealing: option(oneOf(["each", "together"]), {
+    default: DEFAULT_WORKLOAD.dealing,
+    description:
+      "How requests rotate over the clients. With `each`, writes, reads and searches have their own rotations. With `together` they share one, so a client may get only one kind of request.",
+  }),
   embedding: option(oneOf(["meaning", "letters", "onlyLetters"]), {
-    type: "`meaning`, `letters`",
     default: "meaning",
     description:
-      "Embeds product texts by their meaning or by their spelling. With `letters`, the `reembed` action migrates to `meaning`.",
+      "Embeds product texts by their meaning or by their spelling. With `letters`, the `reembed` action migrates to `meaning`. With `onlyLetters`, it migrates to a second embedding by spelling.",
   }),
-  ...aliasedField(
-    "maxInFlight",
+  maxInFlight: renamedField(
+    "maxOpen",
     option(integerInLimit(LIMITS.inFlight), {
       default: DEFAULT_WORKLOAD.maxOpen,
       description: "The most requests that one client has in flight. It skips further requests.",
@@ -143,8 +142,8 @@ export const workloadShape = {
     description:
       "Which replica gets a read or search, unless the read policy needs the leader. `roundRobin` and `random` skip replicas that refuse connections, but not slow replicas.",
   }),
-  ...aliasedField(
-    "hedgeAfter",
+  hedgeAfter: renamedField(
+    "askAgainAfter",
     option(hedgeAfter, {
       ifOmitted: "[computed](#client-retries)",
       description:
@@ -156,14 +155,11 @@ export const workloadShape = {
     description:
       'How long a client waits for the leader before it asks all replicas who the leader is. With `"0s"`, it tries the next replica after a timeout instead.',
   }),
-  /** Whether a client probes for a new leader only when its leader is silent, or whenever a request is overdue. */
-  leaderProbes: z.optional(oneOf(["whenSilent", "whenOverdue"])),
-  /** Whether an unanswered read goes to all other replicas in sequence, or to only one. */
-  readFailover: z.optional(oneOf(["allReplicas", "once"])),
-  /** Time for which clients avoid a replica that did not answer: always 5 s, or doubled by each failure up to 80 s. */
-  silence: z.optional(oneOf(["doubling", "constant"])),
-  /** What a client does when a replica that it avoids replies after the request's timeout. */
-  onLateReply: z.optional(oneOf(["keepAvoiding", "stopAvoiding"])),
+  silence: option(oneOf(["doubling", "constant"]), {
+    default: DEFAULT_WORKLOAD.silence,
+    description:
+      "How long clients avoid a replica that did not answer. With `doubling`, the time starts at 5 s and doubles with each failure, up to 80 s. With `constant`, it is always 5 s.",
+  }),
 };
 
 export const workloadCodec = objectCodec(workloadShape);

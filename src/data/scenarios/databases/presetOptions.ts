@@ -52,14 +52,9 @@ function mergeCluster({ cluster }: Preset, overrides: ClusterFile): ClusterFile 
 export const NEUTRAL_WORKLOAD_OPTIONS = { retries: 0, loadBalancing: "nearest" } as const;
 
 /** The options that belong to a database's clients, and so do not carry over to another database. */
-export const CLIENT_OPTIONS = [
-  "hedgeAfter",
-  "askAgainAfter",
-  "retries",
-  "retryBackoff",
-  "retryBudget",
-  "loadBalancing",
-].map((name) => `workload.${name}`);
+export const CLIENT_OPTIONS = ["hedgeAfter", "retries", "retryBackoff", "retryBudget", "loadBalancing"].map(
+  (name) => `workload.${name}`,
+);
 
 /** How the database's usual clients search. None of them hedges. */
 export function listClientOptions({ workload }: Preset, { shards }: { readonly shards?: unknown }): WorkloadFile {
@@ -69,10 +64,7 @@ export function listClientOptions({ workload }: Preset, { shards }: { readonly s
 /** The file's `workload`, completed by the options of the preset's clients. */
 export function mergeWorkload(preset: Preset, file: ScenarioFile): WorkloadFile {
   const workloadOptions: WorkloadFile = file.workload ?? workloadRates(file);
-  const presetOptions = withoutOptions(
-    listClientOptions(preset, file),
-    workloadOptions.askAgainAfter === undefined ? [] : ["hedgeAfter"],
-  );
+  const presetOptions = listClientOptions(preset, file);
   const disabledOptions = Object.entries(NEUTRAL_WORKLOAD_OPTIONS).flatMap(([name, neutral]) =>
     name in presetOptions && readOption(workloadOptions, name) === neutral ? name : [],
   );

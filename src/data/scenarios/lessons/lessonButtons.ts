@@ -5,10 +5,9 @@ import type { TimedCommand, UserCommand } from "../../../model/protocol/commands
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import type { FileActions } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
-import { parseActions } from "../actions/actionSchema.ts";
+import { defaultToProcessCrashes, parseActions } from "../actions/actionSchema.ts";
 import { actionsToCommands, type CommandsResult } from "../actions/actionsToCommands.ts";
 import { scenarioEndTime } from "../config/defaults.ts";
-import { defaultToProcessCrashes } from "../config/legacyDefaults.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { formatScenarioProblem, type JsonPath, type ScenarioProblem } from "../validation/scenarioProblem.ts";
 import { listCombinations, substituteWhatIfValues } from "./whatIfCombinations.ts";

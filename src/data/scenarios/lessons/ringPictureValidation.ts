@@ -1,6 +1,5 @@
 /** Checks that a scene shows the hash ring only if the ring explains the cluster's placement and can be read. */
 import { MAX_LABELLED_RING_POINTS, MAX_RING_SHARDS } from "../../../model/protocol/shards/ringLimits.ts";
-import { spellingIn } from "../parsing/aliases.ts";
 import { buildShardsConfig, type ShardsFile } from "../shards/shardsSchema.ts";
 import { type JsonPath, problemAt, type ScenarioProblem } from "../validation/scenarioProblem.ts";
 
@@ -9,8 +8,7 @@ export function validateRingPicture(path: JsonPath, shards: ShardsFile | undefin
   if (shards?.placement !== "ring") return refuse('requires consistent hashing. Set shards.placement to "ring".');
   const { count, machines, virtualNodes, zones, room } = buildShardsConfig(shards);
   if (zones !== undefined || room !== undefined) {
-    const limit = spellingIn(shards, "maxReplicasPerMachine");
-    return refuse(`cannot show shards.zones or shards.${limit}, which override the ring. Remove them.`);
+    return refuse("cannot show shards.zones or shards.maxReplicasPerMachine, which override the ring. Remove them.");
   }
   if (count > MAX_RING_SHARDS) return refuse(`can show at most ${MAX_RING_SHARDS} shards. Lower shards.count.`);
   const points = machines * virtualNodes;

@@ -4,7 +4,6 @@
  */
 import * as z from "zod/mini";
 import { assertDefined } from "../../../base/assert.ts";
-import { ALIASES, type AliasedName, findAliasesAmong, type OldSpelling } from "./aliases.ts";
 import { listSchema, strictRecord } from "./validators.ts";
 
 type ZodSchema = z.core.$ZodType;
@@ -109,54 +108,6 @@ export function withDefault<Type extends FieldCodec>(
   ) as Codec<never, never>;
 }
 
-/** Marks the old spelling of `name` in the JSON Schema, and so in the library's types. */
-export function deprecatedSpellingOf(name: AliasedName) {
-  return z.meta({ deprecated: true, description: `The old spelling of "${name}".` });
-}
-
-type AliasedField<Name extends AliasedName, Type> = Codec<
-  z.ZodMiniOptional<SchemaOf<Type>>,
-  Decoded<Type>,
-  Encodable<Type>
-> & {
-  readonly as: OldSpelling<Name>;
-};
-
-/** The two spellings of a field, to spread into the shape of an {@link objectCodec}. A file may use only one. */
-export function aliasedField<Name extends AliasedName, Type extends FieldCodec>(
-  name: Name,
-  part: Type,
-): Record<Name | OldSpelling<Name>, AliasedField<Name, Type>> {
-  const { oldName } = ALIASES[name];
-  const field = renamedField(oldName, optionalField(part));
-  const isRequired = !(toCodec(part).schema instanceof z.ZodMiniOptional);
-  return {
-    [name]: { ...toCodec(part), ...field, write: () => undefined, isRequired },
-    [oldName]: { ...field, schema: field.schema.check(deprecatedSpellingOf(name)) },
-  } as Record<string, unknown> as Record<string, never>;
-}
-
-/** Checks that an object has at most one spelling of each aliased field, and exactly one if the field is required. */
-function spellingChecks(shape: CodecShape) {
-  const fields = findAliasesAmong(Object.keys(shape)).map(({ name, oldName }) => {
-    const part = assertDefined(shape[name], name);
-    return { name, old: oldName, isRequired: "isRequired" in part && part.isRequired === true };
-  });
-  if (fields.length === 0) return [];
-  const check = z.check<Readonly<Record<string, unknown>>>(({ value, issues }) => {
-    for (const { name, old, isRequired } of fields) {
-      const count = [name, old].filter((key) => value[key] !== undefined).length;
-      const message = `has both "${name}" and its old spelling "${old}". Keep only "${name}".`;
-      if (count === 2) issues.push({ code: "custom", message, input: value });
-      if (count === 0 && isRequired) issues.push({ code: "custom", path: [name], message: "is missing", input: value });
-    }
-  });
-  const allOf = fields.map(({ name, old, isRequired }) =>
-    isRequired ? { oneOf: [{ required: [name] }, { required: [old] }] } : { not: { required: [name, old] } },
-  );
-  return [check, z.meta({ allOf })];
-}
-
 export function listCodec<Type extends FieldCodec>(
   part: Type,
   atLeast = 0,
@@ -192,9 +143,7 @@ export function objectCodec<Type extends CodecShape>(shape: Type, typeMessage?: 
     return encoded;
   };
   const record = strictRecord(Object.fromEntries(parts.map((part) => [part.key, part.schema])), typeMessage);
-  const checks = spellingChecks(shape);
-  const check = checks.length === 0 ? record : record.check(...checks);
-  return defineCodec(check, read, write) as Codec<never, never>;
+  return defineCodec(record, read, write) as Codec<never, never>;
 }
 
 /** A discriminated union. The discriminator is called `key` in the file and `name` in the model. */

@@ -18,7 +18,7 @@ function mayConfigureDatabase(text: string): boolean {
 export function parseScenarioText(text: string): ParsedWithWarnings<ScenarioFile> {
   const json = parseLenientJson(text);
   const checkResult = json.ok ? checkScenario(json.value) : json;
-  if (checkResult.ok) return { ok: true, value: checkResult.value, warnings: json.ok ? json.warnings : [] };
+  if (checkResult.ok) return { ...checkResult, warnings: [...(json.ok ? json.warnings : []), ...checkResult.warnings] };
   if (!mayConfigureDatabase(text)) return checkResult;
   return { ok: false, problem: `${checkResult.problem} ${DATABASE_FILE_ADVICE}` };
 }

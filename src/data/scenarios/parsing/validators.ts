@@ -5,7 +5,6 @@ import { explainNotSimulated } from "../databases/notSimulated.ts";
 import { formatSuggestion, suggestWord } from "../validation/didYouMean.ts";
 import { VALUE_PLACEHOLDER } from "../validation/scenarioProblem.ts";
 import { findSynonym } from "../validation/synonyms.ts";
-import { currentSpelling } from "./aliases.ts";
 
 /** The error message for a value of the wrong type; "is missing" when there is no value. */
 export function orMissing(message: string) {
@@ -70,7 +69,7 @@ function innerKey(input: string, shape: z.core.$ZodShape): string | undefined {
   const paths = Object.entries(shape).flatMap(([outerKey, check]) => {
     const innerCheck = check instanceof z.ZodMiniOptional ? check.def.innerType : check;
     const key = innerCheck instanceof z.ZodMiniObject ? findSynonym(input, Object.keys(innerCheck.shape)) : undefined;
-    return key === undefined ? [] : [`${outerKey}.${currentSpelling(key)}`];
+    return key === undefined ? [] : [`${outerKey}.${key}`];
   });
   return paths[0];
 }

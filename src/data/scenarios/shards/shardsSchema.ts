@@ -15,8 +15,7 @@ import {
 } from "../../../model/protocol/shards/shards.ts";
 import { serializeDuration } from "../../formats/duration.ts";
 import { collectNeutralOptions, durationOption, option } from "../config/optionFields.ts";
-import { spellingIn } from "../parsing/aliases.ts";
-import { aliasedField, defineCodec, objectCodec } from "../parsing/codecs.ts";
+import { defineCodec, objectCodec, renamedField } from "../parsing/codecs.ts";
 import { booleanSchema, integerWithin, listSchema, oneOf, orMissing } from "../parsing/validators.ts";
 import { durationCodec, machine } from "../parsing/valueCodecs.ts";
 import { findFirstProblem, problemAt, type ScenarioProblem } from "../validation/scenarioProblem.ts";
@@ -92,10 +91,8 @@ export const shardsShape = {
     description:
       "How long a replica may be unresponsive before it is rebuilt on another machine. It needs a leader and, without a controller, at least three replicas. A machine that joins takes missing replicas at once.",
   }),
-  /** Whether a machine that joins rebuilds missing replicas at once, or waits until `healAfter` has expired. */
-  onJoin: z.optional(oneOf(["rebuild", "wait"])),
-  ...aliasedField(
-    "maxReplicasPerMachine",
+  maxReplicasPerMachine: renamedField(
+    "room",
     option(integerWithin(1, MAX_SHARDS), {
       ifOmitted: "no limit",
       description: "The most replicas that one machine can hold.",
@@ -116,12 +113,8 @@ export const NEUTRAL_SHARD_OPTIONS = collectNeutralOptions(shardsShape);
 export type ShardsFile = z.output<typeof shardsCodec.schema>;
 
 export function buildShardsConfig(shardOptions: ShardsFile): ShardsConfig {
-  const { onJoin = "rebuild", zones: layout, ...options } = shardsCodec.read(shardOptions);
-  const config = {
-    ...DEFAULT_SHARDS,
-    ...NEUTRAL_SHARD_OPTIONS.omitFrom(options),
-    onJoin: onJoin === "wait" ? undefined : onJoin,
-  };
+  const { zones: layout, ...options } = shardsCodec.read(shardOptions);
+  const config = { ...DEFAULT_SHARDS, ...NEUTRAL_SHARD_OPTIONS.omitFrom(options) };
   if (layout === undefined) return config;
   return {
     ...config,
@@ -196,7 +189,7 @@ export function validateShards(
   const minReplicasPerMachine = Math.ceil((count * replicaCount) / machines);
   if (room < minReplicasPerMachine) {
     return problemAt(
-      ["shards", spellingIn(shardOptions, "maxReplicasPerMachine")],
+      ["shards", "maxReplicasPerMachine"],
       `must be at least ${minReplicasPerMachine}, not ${room}. Otherwise the machines cannot hold all replicas.`,
       room,
     );

@@ -1,6 +1,5 @@
 /** Suggests corrections for unknown names in error messages. */
 
-import { currentSpelling } from "../parsing/aliases.ts";
 import { findSynonym } from "./synonyms.ts";
 
 /** Cost of removing or replacing a letter. Adding one costs only 1, because users shorten long names. */
@@ -56,7 +55,7 @@ export function suggestWord(input: string, knownWords: readonly string[]): strin
   const parts = comparedText.split(/[\s_-]+|(?=[A-Z][a-z])/);
   const [ofPart] = parts.flatMap((part) => findSynonym(part, knownWords) ?? []);
   const nearest = findSynonym(parts.join(""), knownWords) ?? findMisspelledWord(comparedText, knownWords) ?? ofPart;
-  return formatSuggestion(nearest && currentSpelling(nearest, knownWords));
+  return formatSuggestion(nearest);
 }
 
 /** Suggests a name that matches `pattern`, such as "r1" for "node1". `knownWords` lists other valid values. */

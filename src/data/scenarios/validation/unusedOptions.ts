@@ -16,13 +16,11 @@ import {
 import { supports } from "../../../model/protocol/config/features.ts";
 import { isSetting } from "../../../model/protocol/config/settingParts.ts";
 import { parseDuration } from "../../formats/duration.ts";
-import { isLegacyValue } from "../config/legacyDefaults.ts";
 import { listOptionFields } from "../config/optionFields.ts";
 import { OPTION_SECTIONS } from "../config/optionSections.ts";
-import { currentSpelling, isRandomFaults } from "../parsing/aliases.ts";
 import { RULE_NAMES } from "../parsing/modelNames.ts";
 import type { ScenarioFile } from "../schema.ts";
-import { formatScenarioProblem, type JsonPath, problemAt, valueAt } from "./scenarioProblem.ts";
+import { formatScenarioProblem, type JsonPath, problemAt } from "./scenarioProblem.ts";
 
 /** What may happen at some time in a run. */
 interface RunFacts {
@@ -45,18 +43,6 @@ const noController: OptionCondition = {
   reason: "A cluster with a controller does not use it",
 };
 const notLeaderless: OptionCondition = { ...leaders, reason: 'Mode "leaderless" does not use it' };
-
-/** The drill's scenarios keep the legacy values of an old run, whatever its mode is. */
-function unlessLegacy(option: string, { isUsed, reason }: OptionCondition): readonly [string, OptionCondition] {
-  return [
-    option,
-    {
-      isUsed: (config, run, options) =>
-        isLegacyValue(option, valueAt(options, [option])) || isUsed(config, run, options),
-      reason,
-    },
-  ];
-}
 
 const reads: OptionCondition = {
   isUsed: (_, { hasReads }) => hasReads,
@@ -105,25 +91,15 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
   ["degrade", { ...noController, reason: 'With a controller, the in-sync set shrinks instead, down to "minInSync"' }],
   ["degrade", { isUsed: ({ cluster }) => cluster.mode === "synchronous", reason: 'It applies only in mode "sync"' }],
   ["electionTimeout", leaders],
-  ...[
-    "quorumCheck",
-    "membershipChange",
-    "changeCounts",
-    ...RULE_NAMES.filter((rule) => featureOfRule(rule) === "votingRules"),
-  ].map((option) => [option, noController] as const),
+  ...["membershipChange", "changeCounts", ...RULE_NAMES.filter((rule) => featureOfRule(rule) === "votingRules")].map(
+    (option) => [option, noController] as const,
+  ),
   ...[
     "membershipChange",
     "changeCounts",
     // A replica that joins a leaderless cluster can be a learner too.
     ...RULE_NAMES.filter((rule) => featureOfRule(rule) !== undefined && rule !== "learnersFirst"),
   ].map((option) => [option, notLeaderless] as const),
-  ...["quorumCheck", "recovery", "wipedLeader", "leaderProbes", "readFailover"].map((option) =>
-    unlessLegacy(option, notLeaderless),
-  ),
-  unlessLegacy("copying", {
-    isUsed: ({ cluster, shards }) => hasLeader(cluster) || shards !== undefined,
-    reason: 'Mode "leaderless" uses it only to move the replicas of shards',
-  }),
   ...["predecessorTimeout", "fetchGrace"].flatMap((option) => [
     [option, leaders] as const,
     [option, noController] as const,
@@ -180,10 +156,7 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
   ["queueOrder", queues],
 ];
 
-/**
- * Like neutral values, these turn a feature off, which promises no effect. Scenarios also use some of them to keep
- * their hash.
- */
+/** Like neutral values, these turn a feature off, which promises no effect. */
 const OFF_VALUES: Readonly<Record<string, unknown>> = {
   findLeaderAfter: "0s",
   visitTime: "0s",
@@ -213,7 +186,7 @@ function listPeriods(initialConfig: RunConfig, commands: readonly TimedCommand[]
 }
 
 function findRunFacts({ actions = [] }: ScenarioFile, periods: readonly Period[]): RunFacts {
-  const verbs = new Set(actions.map((action) => (isRandomFaults(action) ? action.fault : action.do)));
+  const verbs = new Set(actions.map((action) => (action.do === "randomFaults" ? action.fault : action.do)));
   const configs = periods.map(({ config }) => config);
   const hasRate = configs.some(({ workload }) => workload.readsPerSecond + workload.searchesPerSecond > 0);
   const hasCost = configs.some(({ cluster }) =>
@@ -236,8 +209,8 @@ export function warnAboutUnusedOptions(
   const run = isInteractive ? { hasReads: true, hasQueues: true } : findRunFacts(file, periods);
   const check = (path: JsonPath, options: object, from: Micros = ZERO): readonly string[] =>
     Object.entries(options).flatMap(([key, value]) => {
-      if (value === undefined || value === "default" || value === OFF_VALUES[currentSpelling(key)]) return [];
-      const option = key === "on" && "do" in options && options.do === "setDegrade" ? "degrade" : currentSpelling(key);
+      if (value === undefined || value === "default" || value === OFF_VALUES[key]) return [];
+      const option = key === "on" && "do" in options && options.do === "setDegrade" ? "degrade" : key;
       const isMet = ({ isUsed }: OptionCondition): boolean =>
         periods.some((period) => period.until > from && isUsed(period.config, run, options));
       const [, unmet] = CONDITIONS.find(([name, condition]) => name === option && !isMet(condition)) ?? [];

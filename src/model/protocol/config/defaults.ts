@@ -60,14 +60,6 @@ export const DEFAULT_CLUSTER: ClusterConfig = {
   processingCost: ZERO,
   diskSync: ZERO,
   rules: DEFAULT_RULES,
-  quorumCheck: "interval",
-  copying: "pipelined",
-  recovery: "replay",
-  rollingRestart: "safe",
-  restartQuorum: "complete",
-  wipedLeader: "rejoins",
-  siblingLookup: "all",
-  membershipChecks: "complete",
   initialLeader: undefined,
   regions: [],
 };
@@ -98,15 +90,12 @@ export const DEFAULT_WORKLOAD: WorkloadConfig = {
   askAgainAfter: millis(60),
   silence: "doubling",
   findLeaderAfter: millis(60),
-  leaderProbes: "whenSilent",
-  readFailover: "allReplicas",
-  onLateReply: "keepAvoiding",
 };
 
 /** The seed of the page's first run. Of the first sixty seeds, it splits votes least often after a leader's crash. */
 export const FIRST_SEED = 47;
 
-/** The default configuration for `seed`, with the lexical embeddings of legacy runs. */
+/** The default configuration for `seed`, with lexical embeddings, which need no word vectors. */
 export function defaultRun(seed: number): RunConfig {
   return { seed, cluster: DEFAULT_CLUSTER, network: DEFAULT_NETWORK, workload: DEFAULT_WORKLOAD };
 }

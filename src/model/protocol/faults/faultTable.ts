@@ -7,7 +7,7 @@ import type { Feature } from "../config/featureTable.ts";
 export type ReplicaCommand =
   /**
    * Stops the replica's process. With `silent: false`, its machine refuses client connections. Otherwise the machine is
-   * silent, as after a power failure and in legacy runs.
+   * silent, as after a power failure.
    */
   | { readonly kind: "crash"; readonly replicaId: ReplicaId; readonly silent?: false }
   | { readonly kind: "restart"; readonly replicaId: ReplicaId }

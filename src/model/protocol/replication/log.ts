@@ -62,7 +62,7 @@ export interface Disk {
   committedConfiguration?: Version | undefined;
   /**
    * The commit index up to which a restarted replica replays its log. As in etcd, saving it costs no sync of its own.
-   * Undefined in legacy runs.
+   * Undefined until the replica's first step.
    */
   commitIndex?: LogIndex | undefined;
   /** True from the first snapshot on an empty disk until the replica has caught up. */

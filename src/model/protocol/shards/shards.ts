@@ -15,8 +15,8 @@ type Sharding = "hash" | "nearness";
 
 /**
  * How a client picks a shard's replica for a read. If the nearest replica is silent, "nearest" rotates among the
- * others, and the legacy "next" always uses the next replica. "leastBusy" uses the queueing delay of earlier reads on
- * each machine.
+ * others, and "next" always uses the next replica. "leastBusy" uses the queueing delay of earlier reads on each
+ * machine.
  */
 export type Routing = "nearest" | "random" | "leastBusy" | "next";
 
@@ -42,8 +42,6 @@ export interface ShardsConfig {
   /** Number of points that each machine has on the ring of hashes. */
   readonly virtualNodes: number;
   readonly routing: Routing;
-  /** "rebuild": a machine that joins takes missing replicas at once. Undefined (legacy): it waits for `healAfter`. */
-  readonly onJoin?: "rebuild" | undefined;
   /** False: a search has no answer if one of the shards that it asks has no answer. */
   readonly partialAnswers: boolean;
   /** A search silently leaves out a shard once its client has reached no replica for this long. Undefined: never. */
@@ -66,7 +64,6 @@ export const DEFAULT_SHARDS: ShardsConfig = {
   placement: "emptiest",
   virtualNodes: 16,
   routing: "nearest",
-  onJoin: "rebuild",
   partialAnswers: true,
 };
 

@@ -37,7 +37,7 @@ function reembedSearch(search: Search, { config, commands }: RunInputs, lexical:
 }
 
 /**
- * Converts a run to lexical embeddings. Searches that have no text, as in legacy links, are dropped, because the text
+ * Converts a run to lexical embeddings. Searches that have no text, as in the oldest links, are dropped, because the text
  * cannot be recovered from a vector. The word vectors must already be loaded.
  */
 export function withLexicalEmbeddings(inputs: RunInputs): RunInputs {

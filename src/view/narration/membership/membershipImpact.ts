@@ -6,11 +6,7 @@ import { electsLeader, hasController } from "../../../model/protocol/config/clus
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
 import { mayHideWrite } from "../../../model/protocol/membership/membership.ts";
-import {
-  type QuorumRules,
-  quorumRulesAmong,
-  restartRulesAmong,
-} from "../../../model/protocol/replication/quorumRules.ts";
+import { quorumRulesAmong } from "../../../model/protocol/replication/quorumRules.ts";
 import { countRequiredReplicas, countVotesToElect } from "../../../model/protocol/replication/quorumSizes.ts";
 import { currentLeader, isConnected } from "../../store/clusterSelectors.ts";
 import { filterVoters, listReplicaIds } from "../../store/membership/membershipView.ts";
@@ -175,9 +171,11 @@ export function describeRestartImpact(config: ClusterConfig, facts: CostFacts): 
   const requests = membership?.requests ?? [];
   if (requests.some(({ kind }) => kind === "restarts")) return "A rolling restart was already requested.";
   if (requests.length > 0) return QUEUED_TEXT;
-  if (config.rollingRestart === "safe" && waitsForController(facts)) return NO_CONTROLLER_TEXT;
+  if (waitsForController(facts)) return NO_CONTROLLER_TEXT;
   const voters = filterVoters(replicas);
-  const survivesWithout = (rules: QuorumRules, stoppedId: ReplicaId): boolean => {
+  const ids = listReplicaIds(voters);
+  const rules = quorumRulesAmong(config, ids);
+  const survivesWithout = (stoppedId: ReplicaId): boolean => {
     const running = listReplicaIds(excludeReplicas(voters, [stoppedId]).filter(isResponsive));
     return running.some((origin) =>
       rules.canFailOver(
@@ -186,15 +184,12 @@ export function describeRestartImpact(config: ClusterConfig, facts: CostFacts): 
       ),
     );
   };
-  const ids = listReplicaIds(voters);
   // A controller may take longer to notice a stopped replica than the replica takes to restart.
-  const toleratesOneFailure =
-    !hasController(config) && ids.every((id) => survivesWithout(quorumRulesAmong(config, ids), id));
+  const toleratesOneFailure = !hasController(config) && ids.every(survivesWithout);
   const hasToWait = ids.some(
     (id) =>
-      countLargestGroup(excludeReplicas(voters, [id]), disconnectedLinks) < ids.length - 1 &&
-      !survivesWithout(restartRulesAmong(config, ids), id),
+      countLargestGroup(excludeReplicas(voters, [id]), disconnectedLinks) < ids.length - 1 && !survivesWithout(id),
   );
-  if (config.rollingRestart === "safe" && hasToWait) return "The restart will wait until more replicas are reachable.";
+  if (hasToWait) return "The restart will wait until more replicas are reachable.";
   return `Each replica is down for a second. ${toleratesOneFailure ? "Writes can continue" : "Writes may stall"}.`;
 }

@@ -3,7 +3,7 @@
 import type { Micros } from "../../../base/units.ts";
 import type { InitialView } from "../../../model/protocol/lessons/diagrams.ts";
 import type { Puzzle } from "../../../model/protocol/lessons/puzzle.ts";
-import type { RunInputs } from "../../../model/protocol/session.ts";
+import type { RunInputs, RunMoment } from "../../../model/protocol/session.ts";
 import type { DrillResult } from "../drillResult.ts";
 import type { LessonDraft } from "./lessonDraft.ts";
 import type { GuidedLesson, LessonProgress } from "./lessonProgress.ts";
@@ -25,6 +25,8 @@ export interface LoadedScenario {
   readonly lesson?: GuidedLesson | undefined;
   /** The goal and the rules of a puzzle; absent for other scenarios. */
   readonly puzzle?: Puzzle | undefined;
+  /** Where the original run ended, if the scenario is a plain run that an older model exported. */
+  readonly olderEnd?: RunMoment | undefined;
   /** Present only in a run that was opened from the failover drill. */
   readonly drillResult?: DrillResult | undefined;
   /** The lesson that the user suspended to open this scenario, and the progress to resume from. */

@@ -1,8 +1,6 @@
 // An action beyond the limits is rejected in a handwritten file, and ignored in a legacy saved run.
 import { describe, expect, it } from "vitest";
 import { runScenario } from "../../../../src/cli/headless.ts";
-import { parseRunDocument } from "../../../../src/data/link/runDocument.ts";
-import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
 import { encodeVectorBase64 } from "../../../../src/data/scenarios/parsing/valueCodecs.ts";
 import type { Scenario } from "../../../../src/data/scenarios/scenario.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events/events.ts";
@@ -85,27 +83,7 @@ describe("a clock an hour ahead, a pause of an hour, deletes remembered for ten 
     expect(runAndListIgnored(made(file)).ignored).toEqual([]);
   });
 
-  it("are reported as ignored in a legacy saved run, which keeps its hash", () => {
-    const kept = made({ ...file, inclusive: true });
-    expect(runAndListIgnored(kept)).toEqual({
-      hash: "86e721149970864a",
-      ignored: far.map(() => expect.stringContaining(" must be from ")),
-    });
-    // Exporting the run again does not change it.
-    const again = runToScenario({ modelVersion: 1, ...kept }, { at: kept.until, speed: 1 });
-    expect(runAndListIgnored(made(again)).hash).toBe("86e721149970864a");
-  });
-
-  it("can be added to a legacy run that never exceeded the limits", () => {
-    const older = made({ ...file, actions: [], inclusive: true });
-    const { commands } = made(file);
-    const wentOn = runToScenario({ modelVersion: 1, config: older.config, commands }, { at: older.until, speed: 1 });
-    expect(runAndListIgnored(made(wentOn)).ignored).toEqual([]);
-    const link = parseRunDocument(JSON.stringify({ version: 1, model: 4, run: wentOn, speed: 1 }));
-    expect(link.ok && link.content.inputs.config.reach).toBeUndefined();
-    const former = parseRunDocument(
-      JSON.stringify({ version: 1, model: 4, run: { ...wentOn, reach: undefined }, speed: 1 }),
-    );
-    expect(former.ok && former.content.inputs.config.reach).toBe("narrow");
+  it("are applied in a file that an older model exported", () => {
+    expect(runAndListIgnored(made({ ...file, inclusive: true, reach: "narrow" })).ignored).toEqual([]);
   });
 });

@@ -4,7 +4,6 @@ import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts"
 import { compileScenario } from "../../../../src/data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../../../src/data/scenarios/schema.ts";
 import { checkSetup, scenarioOfSetup } from "../../../../src/drill/clusterSetup.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 
 function compile(file: ScenarioFile) {
   const compiled = compileScenario(file);
@@ -20,7 +19,7 @@ describe("cluster.restartTime", () => {
   ])("with %j and the action's %j, keeps a replica down for %d s, also after an export", (cluster, own, expected) => {
     const inputs = compile({ ...scenarioOfSetup({ cluster }), actions: [{ at: "1s", do: "restartAll", ...own }] });
     expect(inputs.commands).toMatchObject([{ command: { lasts: seconds(expected) } }]);
-    const again = compile(runToScenario({ ...inputs, modelVersion: MODEL_VERSION }, { at: seconds(2), speed: 1 }));
+    const again = compile(runToScenario({ ...inputs }, { at: seconds(2), speed: 1 }));
     expect(again.commands).toEqual(inputs.commands);
     expect(again.config.cluster.restartTime).toBe(inputs.config.cluster.restartTime);
   });

@@ -6,7 +6,6 @@ import { runScenario } from "../../../../src/cli/headless.ts";
 import { linkFragment, readLink } from "../../../../src/data/link/link.ts";
 import { createPausedRunContent } from "../../../../src/data/link/runContent.ts";
 import { inputsDigest, runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { compileTestScenario } from "../../../cli/scenarioHelpers.ts";
 import {
   compileWithController as compile,
@@ -215,7 +214,7 @@ it.each([
       { at: "4s", do: "cut", from: "controller", to: first, for: "200ms" },
     ],
   });
-  const inputs = { modelVersion: MODEL_VERSION, config: scenario.config, commands: scenario.commands };
+  const inputs = { config: scenario.config, commands: scenario.commands };
   const exported = compileTestScenario(
     JSON.parse(JSON.stringify(runToScenario(inputs, { at: scenario.until, speed: 1 }))),
   );

@@ -2,7 +2,6 @@
 import { expect, it } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
 import { withButtonPressed } from "../../../../src/data/scenarios/lessons/lessonButtons.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { readScenario } from "../../../support/scenarioText.ts";
 
 it.each([
@@ -14,7 +13,7 @@ it.each([
   const read = readScenario(JSON.stringify({ format: "replicascope-scenario", version: 1, cluster, actions }));
   if (!read.ok) throw new Error(read.problem);
   const at = seconds(second);
-  const inputs = { ...read.value, modelVersion: MODEL_VERSION };
+  const inputs = { ...read.value };
   const { commands } = withButtonPressed(inputs, [{ do: "setQuorum", writeQuorum: 3 }], at);
   expect(commands.find((timed) => timed.at === at)?.command).toEqual({ kind: "setQuorum", writeQuorum: 3, readQuorum });
 });

@@ -16,7 +16,6 @@ import {
 } from "../../../../src/data/scenarios/lessons/questionTemplates.ts";
 import { planScenes } from "../../../../src/model/history/scenePlan.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { Measure, Scene } from "../../../../src/model/protocol/lessons/lessonScenes.ts";
 
@@ -26,7 +25,7 @@ const askables = listQuestionTemplates(config);
 /** Plans the scenes in the default run with `commands`, up to 9 s. */
 function planned(commands: readonly TimedCommand[], scenes: readonly Scene[]) {
   const dataset = datasetByName(config.workload.dataset);
-  return planScenes({ modelVersion: MODEL_VERSION, config, commands }, dataset, scenes, seconds(9));
+  return planScenes({ config, commands }, dataset, scenes, seconds(9));
 }
 
 /** What can be asked between 5 s and 9 s of that run. */

@@ -8,7 +8,6 @@ import { inputsDigest, runToScenario, scenarioToInputs } from "../../../../src/d
 import { parseScenarioText } from "../../../../src/data/scenarios/parsing/scenarioText.ts";
 import { compileScenario } from "../../../../src/data/scenarios/scenario.ts";
 import { isDisconnected } from "../../../../src/model/network/network.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, DEFAULT_INDEX } from "../../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../../src/model/protocol/session.ts";
 import { caseCount } from "../../../support/cases.ts";
@@ -24,7 +23,6 @@ function inputsWith(seed: number): RunInputs {
   const healing = seed % 2 === 0 ? { healAfter: seconds(10), room: 5, zones: buildZones([1, 2, 3], [4, 5, 6, 7]) } : {};
   const shards = { count: seed, machines: 7, placement: "ring", partialAnswers: false, ...healing } as const;
   return {
-    modelVersion: MODEL_VERSION,
     config: shardedTestConfig(seed, shards, { cluster }),
     commands: [...randomMachineFaults(seed, 7, seconds(20)), { at: seconds(20), command: ofSecondCopies }],
   };

@@ -4,7 +4,6 @@ import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { inputsDigest, runToScenario, scenarioToInputs } from "../../../../src/data/scenarios/exportScenario.ts";
 import { isDisconnected } from "../../../../src/model/network/network.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { buildShardedFrame } from "../../../../src/model/shards/shardedFrame.ts";
 import { readScenario } from "../../../support/scenarioText.ts";
 import { createMonitoredShardedRun } from "../../../support/shardedClusters.ts";
@@ -121,7 +120,7 @@ describe("an action on a zone", () => {
       { at: "2s", do: "link", from: "a", to: "c", loss: 0.5, both: true },
       { at: "5s", do: "removeMachine", zone: "c" },
     ]);
-    const inputs = { modelVersion: MODEL_VERSION, config, commands };
+    const inputs = { config, commands };
     const reopened = scenarioToInputs(JSON.parse(JSON.stringify(runToScenario(inputs, { at: seconds(6), speed: 1 }))));
     expect(reopened.ok ? inputsDigest(reopened.value) : reopened.problem).toBe(inputsDigest(inputs));
   });

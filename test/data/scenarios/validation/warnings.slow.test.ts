@@ -33,12 +33,6 @@ describe("an option of Raft in a leaderless cluster", () => {
     ),
     ["cluster.membershipChange", { membershipChange: "atOnce" }, {}],
     ["cluster.changeCounts", { changeCounts: "committed" }, {}],
-    ["cluster.quorumCheck", { quorumCheck: "interval" }, {}],
-    ["cluster.copying", { copying: "pipelined" }, {}],
-    ["cluster.recovery", { recovery: "replay" }, {}],
-    ["cluster.wipedLeader", { wipedLeader: "rejoins" }, {}],
-    ["workload.leaderProbes", {}, { leaderProbes: "whenSilent" }],
-    ["workload.readFailover", {}, { readFailover: "allReplicas" }],
   ])("gets a warning, and leaves the run unchanged: %s", (path, cluster, workload) => {
     const { warnings, report } = runLeaderless(cluster, workload);
     expect(warnings).toEqual([expect.stringContaining(`${path}: has no effect. `)]);
@@ -47,13 +41,7 @@ describe("an option of Raft in a leaderless cluster", () => {
 
   it("gets no warning if the cluster uses it, or in a file that the app has written", () => {
     expect(runLeaderless({ rules: { persistLog: false, checksum: false, learnersFirst: false } }).warnings).toEqual([]);
-    expect(runLeaderless({ copying: "pipelined" }, {}, { shards: {}, actions: [] }).warnings).toEqual([]);
     expect(runLeaderless(withOtherValue("preVote"), {}, { inclusive: true }).warnings).toEqual([]);
-    // The drill writes the legacy values of an old run into its scenarios.
-    const legacy = { quorumCheck: "silence", copying: "repeated", recovery: "waitForLeader", wipedLeader: "stalls" };
-    const { warnings, report } = runLeaderless(legacy, { leaderProbes: "whenOverdue", readFailover: "once" });
-    expect(warnings).toEqual([]);
-    expect(report.runHash).toBe(runLeaderless({}).report.runHash);
   });
 });
 

@@ -5,7 +5,6 @@ import { millis } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import logRepair from "../../../../src/data/lessons/log-repair.json" with { type: "json" };
 import { planScenes } from "../../../../src/model/history/scenePlan.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { LOG_MEASURES } from "../../../../src/model/protocol/lessons/lessonScenes.ts";
 import { readScenario } from "../../../support/scenarioText.ts";
 
@@ -19,12 +18,7 @@ function measureLog(replica: number, from: number, to: number, extraActions: rea
     is: { low: 0, high: 0 },
   }));
   const scene = { at: millis(to), say: "", speed: 1, notes: "", provided };
-  const [planned] = planScenes(
-    { ...made.value, modelVersion: MODEL_VERSION },
-    datasetByName("products"),
-    [scene],
-    millis(to),
-  );
+  const [planned] = planScenes({ ...made.value }, datasetByName("products"), [scene], millis(to));
   return Object.fromEntries(LOG_MEASURES.map((of, at) => [of, planned?.provided?.[at]]));
 }
 

@@ -7,7 +7,6 @@ import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { formatMeasureValue } from "../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import { checkScenario, compileScenario } from "../../../../src/data/scenarios/scenario.ts";
 import { planScenes } from "../../../../src/model/history/scenePlan.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 
 const TENT = "p-082";
 const PRICE = { of: "price", client: clientId(2), id: TENT, from: ZERO } as const;
@@ -32,7 +31,7 @@ function measurePrice(...actions: readonly object[]): number | undefined {
   if (!made.ok) throw new Error(made.problem);
   const provided = [{ name: "price", measure: PRICE, is: { low: 0, high: 1_000 } }];
   const scene = { at: seconds(5), say: "", speed: 1, notes: "", provided };
-  const inputs = { ...made.value, modelVersion: MODEL_VERSION };
+  const inputs = { ...made.value };
   return planScenes(inputs, datasetByName("products"), [scene], seconds(5))[0]?.provided?.[0];
 }
 

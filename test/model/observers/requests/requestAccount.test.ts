@@ -12,7 +12,6 @@ import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { addOutageSpan, toWriteOutage } from "../../../../src/model/observers/requests/outageHistory.ts";
 import { createRequestAccount, recordRequestEvent } from "../../../../src/model/observers/requests/requestAccount.ts";
 import { computeLosses } from "../../../../src/model/observers/writes/lostWrites.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { MAX_WRITE_OUTAGES } from "../../../../src/model/protocol/requests/requests.ts";
 import { compileTestScenario } from "../../../cli/scenarioHelpers.ts";
@@ -26,7 +25,7 @@ function runTo(file: object, time: number, from?: Run): Run {
     until: "100s",
     ...file,
   });
-  return replay({ modelVersion: MODEL_VERSION, config, commands }, dataset, seconds(time), from);
+  return replay({ config, commands }, dataset, seconds(time), from);
 }
 
 const requestsOf = ({ state }: Run) => buildCounts(state, computeLosses(state, monitorOf(state))).requests;

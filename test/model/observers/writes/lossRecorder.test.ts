@@ -2,7 +2,6 @@
 import { expect, it } from "vitest";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { createRun, replay } from "../../../../src/model/history/replay.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import type { LossKind } from "../../../../src/model/protocol/requests/causes.ts";
 import { measureCauses } from "../../../../src/model/report/causeMeter.ts";
 import { REPORT_MONITORING } from "../../../../src/model/report/measureRun.ts";
@@ -19,7 +18,7 @@ function listCauses(cluster: object, faults: readonly object[], delay: string): 
     actions: [{ at: "1s", do: "write", id: "tent", text: "a tent", to: "r1" }, ...faults],
     until: "8s",
   });
-  const [inputs, dataset] = [{ modelVersion: MODEL_VERSION, config, commands }, datasetByName(config.workload.dataset)];
+  const [inputs, dataset] = [{ config, commands }, datasetByName(config.workload.dataset)];
   const run = createRun(inputs, dataset, REPORT_MONITORING);
   const explain = measureCauses(run);
   replay(inputs, dataset, until, run);

@@ -5,7 +5,6 @@ import { seconds } from "../../../../src/base/units.ts";
 import { datasetForWorkload } from "../../../../src/data/datasets/dataset.ts";
 import { embedProduct, embedQuery } from "../../../../src/data/datasets/embedQuery.ts";
 import { loadWordTable } from "../../../../src/data/wordVectors/wordTable.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { firstPageRun } from "../../../../src/model/protocol/config/defaults.ts";
 import {
   describeDroppedSearches,
@@ -31,7 +30,7 @@ it("replays the user's commands with lexical embeddings, then migrates to semant
     if (!embedded.ok) throw new Error(embedded.message);
     return embedded.vector;
   });
-  await page.session.open({ modelVersion: MODEL_VERSION, config: firstPageRun(7), commands: [] }, seconds(4));
+  await page.session.open({ config: firstPageRun(7), commands: [] }, seconds(4));
   await page.session.pause();
   const draft = { kind: "put", id: "my-hat", values: meaning ?? new Float32Array(), payload: own } as const;
   expect(await tryCommand(page, { kind: "write", client: clientId(1), draft })).toMatchObject({ isAccepted: true });
@@ -62,7 +61,7 @@ it("re-embeds searches lexically and drops those without text", () => {
     at: seconds(at + 1),
     command: { kind: "search", client: clientId(1), values, k: 5, ...(at === 0 ? { text: "warm hat" } : {}) } as const,
   }));
-  const inputs = { modelVersion: MODEL_VERSION, config: firstPageRun(7), commands };
+  const inputs = { config: firstPageRun(7), commands };
   const searches = withLexicalEmbeddings(inputs).commands.map(({ command }) => command);
   expect(searches).toEqual([
     { ...commands[0]?.command, values: vectorOf("warm hat", "letters") },

@@ -5,7 +5,6 @@ import { replicaId } from "../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../src/base/units.ts";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { Timeline } from "../../../../src/model/history/checkpointTimeline.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { Chronicle } from "../../../../src/model/protocol/events/chronicle.ts";
 import type { RunInputs } from "../../../../src/model/protocol/session.ts";
@@ -15,7 +14,6 @@ import { recordChronicle } from "../../../support/recordChronicle.ts";
 
 const [r1, r2] = [replicaId(1), replicaId(2)];
 const inputs = {
-  modelVersion: MODEL_VERSION,
   config: defaultRun(1),
   commands: [
     { at: seconds(2), command: { kind: "pause", replicaId: r2 } },

@@ -97,8 +97,8 @@ describe("the outcome of a conflict", () => {
   it("for the lesson's shoe, is that only a search for the later description finds it", () => {
     const scenario = loadBuiltInLesson("one-shoe-twice");
     if ("problem" in scenario) throw new Error(scenario.problem);
-    const { config, commands, modelVersion } = scenario.inputs;
-    const before = { modelVersion, config, commands: commands.filter(({ at }) => at < seconds(6)) };
+    const { config, commands } = scenario.inputs;
+    const before = { config, commands: commands.filter(({ at }) => at < seconds(6)) };
     const begin = () => {
       const run = replay(before, datasetByName("products"), seconds(6));
       run.applyCommand({ command: { kind: "setRates", rates: NO_RATES } });

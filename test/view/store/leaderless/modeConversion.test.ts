@@ -7,7 +7,7 @@ import { toRecordedCommand } from "../../../../src/model/cluster/commandTargets.
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION, type RunConfig } from "../../../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events/events.ts";
 import { DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
@@ -34,7 +34,7 @@ function runToEnd(config: RunConfig, commands: readonly TimedCommand[], byHand: 
     run.command(given);
   }
   run.runUntil(END);
-  const inputs: RunInputs = { modelVersion: MODEL_VERSION, config, commands: written };
+  const inputs: RunInputs = { config, commands: written };
   return { facts, inputs, hash: run.hash() };
 }
 
@@ -90,7 +90,7 @@ describe("converting a run to the other kind of cluster", () => {
       { at: seconds(8), command: { kind: "heal" } },
       { at: seconds(9), command: mode, script: true },
     ];
-    const inputs = convertRunToMode("leaderless", { modelVersion: MODEL_VERSION, config, commands }, seconds(5), []);
+    const inputs = convertRunToMode("leaderless", { config, commands }, seconds(5), []);
     expect(inputs.commands.map(({ at }) => at)).toEqual([seconds(2), seconds(3), seconds(9)]);
     const run = replay(inputs, tinyDataset, END);
     expect(run.state.config.cluster).toMatchObject({ mode: "leaderless", writeQuorum: 3, readQuorum: 1 });
@@ -109,7 +109,7 @@ describe("converting a run to the other kind of cluster", () => {
       const cluster = { ...config.cluster, regions, leaderless, writeQuorum: quorum, readQuorum: quorum };
       const command = { kind: "setQuorum", writeQuorum: later, readQuorum: 1 } as const;
       const commands = [{ at: seconds(1), command }];
-      const inputs = { modelVersion: MODEL_VERSION, config: { ...config, cluster }, commands };
+      const inputs = { config: { ...config, cluster }, commands };
       return convertRunToMode("leaderless", inputs, END, []).config.cluster.leaderless?.quorumOf;
     };
     expect([quorumOf(1, 1), quorumOf(2, 1), quorumOf(1, 2)]).toEqual(["region", "all", "all"]);

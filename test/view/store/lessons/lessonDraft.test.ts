@@ -1,7 +1,6 @@
 // Adding, moving and deleting scenes in a lesson draft, and reporting missing texts.
 import { expect, it } from "vitest";
 import { micros, seconds } from "../../../../src/base/units.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { SceneQuestion } from "../../../../src/model/protocol/lessons/lessonScenes.ts";
 import {
@@ -16,7 +15,7 @@ import {
   withSceneMoved,
 } from "../../../../src/view/store/lessons/lessonDraft.ts";
 
-const inputs = { modelVersion: MODEL_VERSION, config: defaultRun(1), commands: [] };
+const inputs = { config: defaultRun(1), commands: [] };
 const times = ({ scenes }: LessonDraft) => scenes.map(({ at }) => at);
 const three = [2, 6, 4].reduce((made, at) => withSceneAt(made, seconds(at)), createLessonDraft("one", "One", inputs));
 

@@ -129,13 +129,6 @@ describe("the story after a membership request", () => {
       button: { label: "Heal the network" },
     });
     expect(storyAfter(all, millis(100), {}, { kind: "isolate", replicaId: r3 }).reason).toBe("r3 is restarting.");
-    const { question, button } = storyAfter(
-      all,
-      millis(100),
-      { rollingRestart: undefined },
-      { kind: "isolate", replicaId: r3 },
-    );
-    expect([question, button?.label]).toEqual(["How can writes resume?", "Heal the network"]);
   });
 
   it("says why the others vote after the removal of the leader", () => {

@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import {
   convertToSharded,
@@ -31,7 +30,7 @@ const commands: readonly TimedCommand[] = [
   { at: seconds(4), command: { kind: "message", flight: 7, action: { kind: "drop" } } },
   { at: seconds(9), command: { kind: "heal" } },
 ];
-const inputs = { modelVersion: MODEL_VERSION, config: defaultRun(1), commands };
+const inputs = { config: defaultRun(1), commands };
 
 describe("converting a run to and from shards", () => {
   it("retargets past commands to machines, and shard-specific commands to shard A", () => {

@@ -2,7 +2,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Micros, seconds } from "../../../../src/base/units.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../../src/model/protocol/session.ts";
 import { formatBranchName } from "../../../../src/view/narration/events/commandText.ts";
@@ -15,7 +14,7 @@ import { r1 } from "../../../support/frameBuilders.ts";
 function aPage() {
   const store = createViewStore();
   let seed = 1;
-  let inputs: RunInputs = { modelVersion: MODEL_VERSION, config: defaultRun(seed), commands: [] };
+  let inputs: RunInputs = { config: defaultRun(seed), commands: [] };
   let now: Micros = seconds(5);
   let end: Micros = now;
   const left = () => ({ inputs, at: now });
@@ -92,7 +91,7 @@ describe("branches", () => {
 
   it("are created when the script is ended, but not when it continues", () => {
     const step = { at: seconds(8), command: { kind: "crash", replicaId: r1 }, script: true } as const;
-    const before: RunInputs = { modelVersion: MODEL_VERSION, config: defaultRun(1), commands: [step] };
+    const before: RunInputs = { config: defaultRun(1), commands: [step] };
     const deed = { before, at: seconds(7), end: seconds(7), name: "done" };
     const { store } = aPage();
     store.getState().recordChange(deed);

@@ -11,7 +11,6 @@ import {
   featureOfCommand,
   featureOfKind,
 } from "../../../../src/model/protocol/config/commandFeatures.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { repairDelayOf } from "../../../../src/model/protocol/config/effectiveConfig.ts";
 import { whyUnsupported } from "../../../../src/model/protocol/config/features.ts";
 import { FEATURES, type Feature } from "../../../../src/model/protocol/config/featureTable.ts";
@@ -105,7 +104,7 @@ const withScene = (scene: object) => inFile(() => ({ lesson: LESSON, scenes: [{ 
 
 async function openPage(cluster: Cluster) {
   const page = await createHeadlessPage();
-  await page.session.open({ ...compile(cluster), modelVersion: MODEL_VERSION }, seconds(3));
+  await page.session.open({ ...compile(cluster) }, seconds(3));
   await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(3)));
   return page;
 }

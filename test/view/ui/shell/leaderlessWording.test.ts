@@ -7,7 +7,6 @@ import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import { Timeline } from "../../../../src/model/history/checkpointTimeline.ts";
 import { explain } from "../../../../src/model/history/explain.ts";
 import type { Command, TimedCommand } from "../../../../src/model/protocol/commands.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
 import { formatExplanation } from "../../../../src/view/narration/events/causalExplanation.ts";
 import { describeEvent } from "../../../../src/view/narration/events/eventText.ts";
@@ -72,7 +71,6 @@ describe("a leaderless cluster", () => {
     "has no leader terms in its events or explanations (seed %i)",
     (seed) => {
       const inputs = {
-        modelVersion: MODEL_VERSION,
         config: leaderlessTestConfig({ seed }),
         commands: randomFaults(seed),
       };

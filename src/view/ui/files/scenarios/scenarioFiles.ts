@@ -11,7 +11,6 @@ import { withLoadedDataset } from "../../../../data/scenarios/requiredDataFile.t
 import { compileScenario } from "../../../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import { loadWordTable } from "../../../../data/wordVectors/wordTable.ts";
-import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { ImportedDataset, RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
@@ -50,7 +49,8 @@ interface LoadFailure {
 }
 
 function applyOverrides(file: ScenarioFile, { seed, data }: ScenarioOverrides): ScenarioFile {
-  const seededFile = seed === undefined ? file : { ...file, seed };
+  // With another seed the run has no original, whichever model wrote the file.
+  const seededFile = seed === undefined || seed === file.seed ? file : { ...file, seed, model: undefined };
   return data === undefined ? seededFile : withLoadedDataset(seededFile, data);
 }
 
@@ -90,9 +90,9 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
   }
   const limitProblem = checkDisplayLimits(inputsResult.value);
   if (limitProblem !== undefined) return { problem: `“${name}” cannot be opened: ${limitProblem}` };
-  const { title, about, view, puzzle } = compiled.value;
+  const { title, about, view, puzzle, olderEnd } = compiled.value;
   const { config, commands } = inputsResult.value;
-  const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
+  const inputs = markAllScripted({ config, commands });
   // Skip warnings about settings: lessons and puzzles use bad ones on purpose, and an exported run's author has seen
   // them.
   const isAuthored = (file.scenes ?? puzzle) !== undefined || file.inclusive === true;
@@ -109,6 +109,7 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
     speed: view.speed,
     initialView: file.scenes === undefined ? view.initial : undefined,
     lesson: decodeLesson(file),
+    olderEnd: file.scenes === undefined ? olderEnd : undefined,
     warning,
   };
 }

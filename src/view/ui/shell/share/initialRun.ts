@@ -27,10 +27,11 @@ import { deserializeLesson } from "../../teaching/lessons/lessonSerialization.ts
 import { resumePresenting } from "../../teaching/presenter/presentationLifecycle.ts";
 import { loadInterruptedLecture } from "../../teaching/presenter/savedLecture.ts";
 import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLink.ts";
+import { describeSharedRun, notifyAboutOlderFile, notifyAboutRestoredRun } from "./historyNotice.ts";
 import { installFileDrop } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";
 import { isDrillLink, openDrillLink, openWithRequestedView } from "./requestedView.ts";
-import { describeSharedRun, openRunContent } from "./runContent.ts";
+import { openRunContent } from "./runContent.ts";
 import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
 import { openFromUrlQuery, parseUrlQuery, type RequestedRun, resolveRequestedRun } from "./urlQuery.ts";
 import "./dropping.css";
@@ -75,8 +76,8 @@ async function openLink(services: AppServices, fragment: string, isNew: boolean)
   }
   const opened = await notifyOnError(services, () => openRunContent(services, link.content, isNew));
   if (opened?.isOpen !== true) return false;
-  if (link.content.puzzle !== undefined) return true;
-  services.store.getState().notify(describeSharedRun(link.content, opened), isNew ? "undo" : undefined);
+  const notice = describeSharedRun(link.content, opened.history);
+  if (notice !== undefined) services.store.getState().notify(notice, isNew ? "undo" : undefined);
   return true;
 }
 
@@ -168,11 +169,13 @@ async function goOnWith(services: AppServices, first: InitialRun): Promise<boole
     return true;
   }
   if (first.kind !== "query") {
-    const opened = await openRunContent(services, first.content, false);
-    const isNews = first.kind === "link" && !(isEmbedded(location.search) && opened.hash === "same");
-    if (opened.isOpen && isNews && first.content.puzzle === undefined)
-      store.getState().notify(describeSharedRun(first.content, opened));
-    return opened.isOpen;
+    const { isOpen, history } = await openRunContent(services, first.content, false);
+    if (!isOpen) return false;
+    const isNews = first.kind === "link" && !(isEmbedded(location.search) && history === "same");
+    const linkNotice = isNews ? describeSharedRun(first.content, history) : undefined;
+    if (linkNotice !== undefined) store.getState().notify(linkNotice);
+    if (first.kind === "former") notifyAboutRestoredRun(services, first.content, history);
+    return true;
   }
   const { run, notice, warning } = first.request;
   const initialView = run.scenario?.initialView;
@@ -183,6 +186,7 @@ async function goOnWith(services: AppServices, first: InitialRun): Promise<boole
   if (isPuzzleOpen(store.getState())) return true;
   if (initialView !== undefined) await showInitialView(services, initialView);
   if (!initialView?.isPaused) await session.play();
+  void notifyAboutOlderFile(services, run.scenario);
   // An embedded run needs no notice, because the host page explains it.
   if (isEmbedded(location.search)) return true;
   if (warning !== undefined) store.getState().notifyUntilDismissed(warning);

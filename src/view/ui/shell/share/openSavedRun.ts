@@ -2,6 +2,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import type { StoredRunSummary } from "../../../storage/storedRun.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { describeStoredHistory, notifyAboutRestoredRun } from "./historyNotice.ts";
 import { openRunContent } from "./runContent.ts";
 import { MissingVectorsError, type RunSaver } from "./runSaver.ts";
 
@@ -16,14 +17,17 @@ export async function openSavedRun(
   try {
     const content = await saver.load(id);
     if (isNew) await saver.autosave();
-    const isOpen = await saver.withAutosavePaused(async () => {
+    const { isOpen, history } = await saver.withAutosavePaused(async () => {
       if (isNew) await saver.renew();
       const openedRun = await openRunContent(services, content, isNew);
       // The stored run must not be overwritten by the autosave of the run that stays open.
       if (!openedRun.isOpen && !isNew) await saver.renew();
-      return openedRun.isOpen;
+      return openedRun;
     });
-    if (isOpen && isNew) notify(`Opened “${name}”. Your previous run was saved.`, "undo");
+    if (!isOpen) return;
+    if (!isNew) return notifyAboutRestoredRun(services, content, history);
+    const sentences = [`Opened “${name}”.`, describeStoredHistory(content, history), "Your previous run was saved."];
+    notify(sentences.filter((sentence) => sentence !== undefined).join(" "), "undo");
   } catch (error) {
     if (!(error instanceof MissingVectorsError)) throw error;
     const resume = async () => {

@@ -1,9 +1,8 @@
 /** Captures the open run for links, files and autosaves, and reopens it at the same event with the same run hash. */
 
-import { formatClock } from "../../../../base/formatTime.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
-import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
+import { compareHistory, type HistoryMatch } from "../../../../data/upgrade/historyMatch.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import {
   type RunMoment,
@@ -106,10 +105,10 @@ async function seekToMoment({ session, frames }: AppServices, moment: RunMoment)
   return frame.virtualNow === moment.at && countEvents(frame) === moment.eventCount ? frame : await seek(moment.at);
 }
 
-/** The result of opening a run. `hash` tells if the run hash is the expected one. */
+/** The result of opening a run. `history` compares the replay with the run that was stored. */
 interface OpenedRun {
   readonly isOpen: boolean;
-  readonly hash: "same" | "other" | "unknown";
+  readonly history: HistoryMatch;
 }
 
 /** Opens a captured run at its exact position. With `isNew`, undo returns to the previous run. */
@@ -126,7 +125,7 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
   await session.pause();
   if (!(await session.open(content.inputs, furthestAt))) {
     if (wasPlaying) await session.play();
-    return { isOpen: false, hash: "unknown" };
+    return { isOpen: false, history: "unknown" };
   }
   await waitForFreshFrame(frames);
   if (furthestAt > moment.at) {
@@ -145,8 +144,7 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
     if (restored !== undefined) store.getState().openScenario(restored.scenario);
     await (content.isPlaying && content.puzzle === undefined ? session.play() : session.pause());
   }
-  if (moment.hash === undefined) return { isOpen: true, hash: "unknown" };
-  return { isOpen: true, hash: frame.runHash === moment.hash ? "same" : "other" };
+  return { isOpen: true, history: compareHistory(moment.hash, frame.runHash) };
 }
 
 /** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */
@@ -180,20 +178,4 @@ function restoreViewState({ store }: AppServices, content: RunContent): void {
     opensResultPage,
     searchK: content.neighbours,
   });
-}
-
-/** The notice for a shared run. An older model is mentioned only if the run may be different now. */
-export function describeSharedRun({ inputs, moment }: RunContent, { hash }: OpenedRun): string {
-  const notice = `Opened a shared run at ${formatClock(moment.at)}.`;
-  const { modelVersion } = inputs;
-  if (hash === "same") return `${notice} It matches the original exactly.`;
-  if (modelVersion === MODEL_VERSION) {
-    if (hash === "unknown") return notice;
-    return `${notice} It does not match the original.`;
-  }
-  const versionNote = `It was made with an older model (version ${modelVersion}, now ${MODEL_VERSION})`;
-  if (hash === "unknown") {
-    return `${notice} ${versionNote} and has no run hash, so it cannot be compared with the original.`;
-  }
-  return `${notice} ${versionNote} and now behaves differently, so its run hash has changed.`;
 }

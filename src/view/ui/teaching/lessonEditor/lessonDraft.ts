@@ -34,7 +34,7 @@ import { serializeLesson } from "../lessons/lessonSerialization.ts";
 
 /** The commands of a run as texts, which can be compared with another run's commands. */
 function serializeCommands({ commands, config }: RunInputs): readonly string[] {
-  return commandsToActions(clearScriptMarks({ modelVersion: 0, config, commands }).commands, config).map((action) =>
+  return commandsToActions(clearScriptMarks({ config, commands }).commands, config).map((action) =>
     JSON.stringify(action),
   );
 }

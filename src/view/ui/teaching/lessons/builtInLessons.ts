@@ -4,7 +4,6 @@ import { lessonNames } from "../../../../data/lessons/catalog.ts";
 import { findLessonFile } from "../../../../data/lessons/lessonIndex.ts";
 import { markAllScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
 import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { LoadedLesson } from "../../../store/lessons/lessonState.ts";
 
 type LessonFacts = LoadedLesson["lesson"]["metadata"];
@@ -18,7 +17,7 @@ export function loadBuiltInLesson(name: string, seed?: number): LoadedLesson | {
   if (!compiled.ok) return { problem: compiled.problem };
   const { title, about, config, commands, view, lesson, scenes, until } = compiled.value;
   if (lesson === undefined) return { problem: `“${name}” is a scenario, not a lesson.` };
-  const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
+  const inputs = markAllScripted({ config, commands });
   return { name, title, about, inputs, at: view.at, speed: view.speed, lesson: { metadata: lesson, scenes, until } };
 }
 

@@ -10,6 +10,7 @@ import {
 } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { notifyAboutOlderFile } from "../../shell/share/historyNotice.ts";
 
 /** Opens the run in a scenario file, after asking for vectors that it needs. After an error the open run stays. */
 export async function openScenario(
@@ -25,7 +26,8 @@ export async function openScenario(
     await playLesson(services, result);
     // Readers of an embedded run cannot fix the file, so do not warn them.
     const isShown = services.store.getState().scenario === result && !isEmbedded(location.search);
-    return isShown && result.warning !== undefined ? notifyUntilDismissed(result.warning) : undefined;
+    if (isShown && result.warning !== undefined) notifyUntilDismissed(result.warning);
+    return notifyAboutOlderFile(services, result);
   }
   if (result.requiredDataset === undefined) return notify(result.problem);
   const resume = (data: ImportedDataset) => openScenario(services, text, name, { ...choices, data });

@@ -7,7 +7,6 @@ import { keepOnlyScripted } from "../../../../data/scenarios/actions/scriptedCom
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
 import { withoutSolution } from "../../../../data/scenarios/lessons/puzzleFile.ts";
 import { checkScenario, compileScenario } from "../../../../data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import { createLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
 import { toInitialRunContent } from "../lessons/lessonSerialization.ts";
 
@@ -22,7 +21,7 @@ export function loadBuiltInPuzzle(name: string, seed?: number): LoadedPuzzle | u
   const compiled = checkResult.ok ? compileScenario(checkResult.value, { seed }) : checkResult;
   if (!compiled.ok) throw new Error(`The puzzle “${name}” cannot be opened: ${compiled.problem}`);
   const { config, commands, puzzle, view } = compiled.value;
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs = { config, commands };
   return puzzle && createLoadedPuzzle(name, withoutSolution(inputs, puzzle), puzzle, view.speed);
 }
 
@@ -41,23 +40,7 @@ export function deserializePuzzle({ puzzle, inputs, lesson = "link", speed }: Ru
 /** True if both the name and the run match a built-in puzzle. */
 export function isBuiltInPuzzle({ name, inputs }: LoadedPuzzle): boolean {
   const puzzle = loadBuiltInPuzzle(name);
-  return puzzle !== undefined && digestAcrossReleases(puzzle.inputs) === digestAcrossReleases(inputs);
-}
-
-/** Ignores the options that are newer than puzzles, so that a puzzle saved by an earlier release still counts. */
-function digestAcrossReleases({ config, commands }: LoadedPuzzle["inputs"]): string {
-  const cluster = {
-    ...config.cluster,
-    recovery: undefined,
-    rollingRestart: undefined,
-    restartQuorum: undefined,
-    wipedLeader: undefined,
-    siblingLookup: undefined,
-    membershipChecks: undefined,
-  };
-  const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
-  const shards = config.shards && { ...config.shards, onJoin: undefined };
-  return inputsDigest({ config: { ...config, cluster, workload, shards }, commands });
+  return puzzle !== undefined && inputsDigest(puzzle.inputs) === inputsDigest(inputs);
 }
 
 /** Returns the query or fragment that opens the puzzle unsolved, with the sender's move count if given. */

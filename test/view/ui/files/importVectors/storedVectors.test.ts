@@ -7,7 +7,6 @@ import {
   registerLoadedTable,
   unloadAllBut,
 } from "../../../../../src/data/datasets/loadedDatasets.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { storeVectors } from "../../../../../src/view/ui/files/importVectors/storedVectors.ts";
 import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";
@@ -36,7 +35,7 @@ async function reloaded(table: Awaited<ReturnType<typeof readVectorTable>>, tab:
   const config = { ...usual, workload: { ...usual.workload, dataset: table.data } };
   registerLoadedTable(table);
   const before = await createHeadlessPage();
-  await before.session.open({ modelVersion: MODEL_VERSION, config, commands: [] }, seconds(3));
+  await before.session.open({ config, commands: [] }, seconds(3));
   await vi.waitFor(() => expect(before.frames.latest?.config.workload.dataset).toEqual(table.data));
   const former = await RunSaver.open(before, false, platform);
   await former.autosave();

@@ -2,7 +2,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { isDatasetInMemory, type LoadedTable, unloadAllBut } from "../../../../../src/data/datasets/loadedDatasets.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import type { DatasetName } from "../../../../../src/model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
@@ -30,7 +29,7 @@ afterEach(() => {
 
 function inputsOf(dataset: DatasetName, seed = 1): RunInputs {
   const usual = defaultRun(seed);
-  return { modelVersion: MODEL_VERSION, config: { ...usual, workload: { ...usual.workload, dataset } }, commands: [] };
+  return { config: { ...usual, workload: { ...usual.workload, dataset } }, commands: [] };
 }
 
 /** App services whose frames the test delivers by hand. */

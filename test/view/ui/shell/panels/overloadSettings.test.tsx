@@ -7,7 +7,6 @@ import { linkFragment, readLink } from "../../../../../src/data/link/link.ts";
 import { createPausedRunContent } from "../../../../../src/data/link/runContent.ts";
 import { roundTripsExactly } from "../../../../../src/data/link/runDocument.ts";
 import { checkScenario, compileScenario } from "../../../../../src/data/scenarios/scenario.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
 import { describeDroppedOptions } from "../../../../../src/view/store/leaderless/droppedOptions.ts";
@@ -28,7 +27,7 @@ function compileStorm(): RunInputs {
   const checked = checkScenario(lesson);
   const made = checked.ok ? compileScenario(checked.value, {}) : checked;
   if (!made.ok) throw new Error(made.problem);
-  return { modelVersion: MODEL_VERSION, config: made.value.config, commands: made.value.commands };
+  return { config: made.value.config, commands: made.value.commands };
 }
 
 it("changes one option and keeps the others", async () => {

@@ -7,7 +7,6 @@ import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import { linkFragment } from "../../../../../src/data/link/link.ts";
 import { markAllScripted } from "../../../../../src/data/scenarios/actions/scriptedCommands.ts";
 import { drillLinkFragment } from "../../../../../src/drill/drillLink.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { firstPageRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_SHARDS } from "../../../../../src/model/protocol/shards/shards.ts";
 import { stripContentParams } from "../../../../../src/view/ui/shared/browser/pageUrl.ts";
@@ -37,7 +36,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 const nowhere = { hash: "", search: "", pathname: "/" };
-const usual = { modelVersion: MODEL_VERSION, config: firstPageRun(47), commands: [] };
+const usual = { config: firstPageRun(47), commands: [] };
 
 /** A paused page whose run contains one command. */
 async function aPageWithHistory() {

@@ -7,13 +7,9 @@ import { micros, seconds } from "../../../../../src/base/units.ts";
 import { linkFragment, readLink } from "../../../../../src/data/link/link.ts";
 import type { RunContent } from "../../../../../src/data/link/runContent.ts";
 import { defaultInputs } from "../../../../../src/host/firstRun.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { parseScenarioRun, runToScenarioText } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
-import {
-  describeSharedRun,
-  openRunContent,
-  pauseAndCaptureRun,
-} from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { describeSharedRun } from "../../../../../src/view/ui/shell/share/historyNotice.ts";
 import { caseCount } from "../../../../support/cases.ts";
 import { createHeadlessPage as aPage, type HeadlessPage as Page } from "../../../../support/headlessPage.ts";
 
@@ -64,7 +60,7 @@ describe("a shared run", () => {
         expect(content.moment).toEqual(await placeOf(here));
         const opened = await openRunContent(there, sent(content), false);
         expect(await placeOf(there)).toEqual(content.moment);
-        expect(opened).toEqual({ isOpen: true, hash: "same" });
+        expect(opened).toEqual({ isOpen: true, history: "same" });
       }),
       { numRuns: caseCount(25, 3) },
     );
@@ -88,37 +84,29 @@ describe("a shared run", () => {
     expect(undoRuns).toHaveLength(1);
   });
 
-  it("keeps its original model version, including in its branches", async () => {
+  it("is no longer from an older model once it is captured again", async () => {
     const { content } = await pauseAndCaptureRun(await aPage());
-    const made = { ...content.inputs, modelVersion: 3 };
     const page = await aPage();
-    await openRunContent(
-      page,
-      { ...content, inputs: made, branches: [{ name: "Other", inputs: made, at: seconds(1) }] },
-      false,
-    );
-    const again = (await pauseAndCaptureRun(page)).content;
-    expect([again.inputs, again.branches[0]?.inputs].map((inputs) => inputs?.modelVersion)).toEqual([3, 3]);
+    await openRunContent(page, { ...content, isFromOlderModel: true }, false);
+    expect(sent((await pauseAndCaptureRun(page)).content).isFromOlderModel).toBeUndefined();
   });
 
   it("reports whether the hashes match, and mentions an older model only when it may matter", async () => {
     const { content } = await pauseAndCaptureRun(await aPage());
-    const older = { ...content, inputs: { ...content.inputs, modelVersion: 1 } };
-    expect(describeSharedRun(content, { isOpen: true, hash: "same" })).toContain("matches the original exactly");
-    expect(describeSharedRun(content, { isOpen: true, hash: "other" })).toContain("does not match the original");
-    expect(describeSharedRun(content, { isOpen: true, hash: "unknown" })).toBe("Opened a shared run at 2.000 s.");
-    expect(describeSharedRun(older, { isOpen: true, hash: "same" })).toBe(
-      describeSharedRun(content, { isOpen: true, hash: "same" }),
+    const older = { ...content, isFromOlderModel: true };
+    expect(describeSharedRun(content, "same")).toContain("matches the original exactly");
+    expect(describeSharedRun(content, "other")).toContain("does not match the original");
+    expect(describeSharedRun(content, "unknown")).toBe("Opened a shared run at 2.000 s.");
+    expect(describeSharedRun(older, "same")).toBe(describeSharedRun(content, "same"));
+    expect(describeSharedRun(older, "other")).toBe(
+      `Opened a shared run at 2.000 s. It was made with an older model, and its history now differs from the original.`,
     );
-    expect(describeSharedRun(older, { isOpen: true, hash: "other" })).toBe(
-      `Opened a shared run at 2.000 s. It was made with an older model (version 1, now ${MODEL_VERSION}) and now behaves differently, so its run hash has changed.`,
-    );
-    expect(describeSharedRun(older, { isOpen: true, hash: "unknown" })).toBe(
-      `Opened a shared run at 2.000 s. It was made with an older model (version 1, now ${MODEL_VERSION}) and has no run hash, so it cannot be compared with the original.`,
+    expect(describeSharedRun(older, "unknown")).toBe(
+      `Opened a shared run at 2.000 s. It was made with an older model and has no run hash, so it cannot be compared with the original.`,
     );
     const page = await aPage();
     const changed = { ...content, moment: { ...content.moment, hash: "0123456789abcdef" } };
-    expect(await openRunContent(page, changed, false)).toEqual({ isOpen: true, hash: "other" });
+    expect(await openRunContent(page, changed, false)).toEqual({ isOpen: true, history: "other" });
   });
 
   it("opens at the shared time even if an older model counted more events", async () => {
@@ -129,7 +117,7 @@ describe("a shared run", () => {
       ...content,
       moment: { ...moment, eventCount: (moment.eventCount ?? 0) + 500, hash: "0123456789abcdef" },
     };
-    expect(await openRunContent(page, made, false)).toEqual({ isOpen: true, hash: "other" });
+    expect(await openRunContent(page, made, false)).toEqual({ isOpen: true, history: "other" });
     expect(await placeOf(page)).toEqual(moment);
   });
 });

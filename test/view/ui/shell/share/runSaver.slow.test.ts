@@ -4,7 +4,6 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { loadBuiltInScenario } from "../../../../../src/data/scenarios/loadBuiltIn.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { builtInToLoadedScenario } from "../../../../../src/view/controllers/lessons/builtInScenario.ts";
 import { leaveLessons, startLesson } from "../../../../../src/view/controllers/runLifecycle.ts";
@@ -101,7 +100,7 @@ describe("RunSaver", () => {
     await crash(page);
     await saver.autosave();
     const first = saver.tab;
-    await page.session.open({ modelVersion: MODEL_VERSION, config: defaultRun(8), commands: [] }, seconds(1));
+    await page.session.open({ config: defaultRun(8), commands: [] }, seconds(1));
     await pauseAndCaptureRun(page);
     await saver.autosave();
     expect(saver.tab).not.toBe(first);

@@ -33,7 +33,7 @@ async function reopen(page: AppServices, changes: Partial<RunContent> = {}): Pro
   const read = parseRunDocument(serializeRunDocument({ ...content, ...changes }));
   if (!read.ok) throw new Error(read.problem);
   const other = await openPage();
-  expect((await openRunContent(other, read.content, true)).hash).toBe("same");
+  expect((await openRunContent(other, read.content, true)).history).toBe("same");
   expect((await other.session.inputs()).inputs.commands).toHaveLength(content.inputs.commands.length);
   return other.store.getState();
 }

@@ -3,6 +3,8 @@
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
+import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
+import { toInitialRunContent } from "../../../../../src/view/ui/teaching/lessons/lessonSerialization.ts";
 import { readLink } from "../../../../../src/data/link/link.ts";
 import { contentFromLink } from "../../../../../src/data/link/sharing.ts";
 import { findPuzzleFile, puzzleNames } from "../../../../../src/data/puzzles/puzzles.ts";
@@ -66,17 +68,10 @@ it("recognises a built-in puzzle that an earlier release saved, but not one with
   const { config } = own.inputs;
   const addressWith = (change: object) =>
     buildPuzzleLink({ ...own, inputs: { ...own.inputs, config: { ...config, ...change } } });
-  const cluster = {
-    ...config.cluster,
-    recovery: undefined,
-    rollingRestart: undefined,
-    restartQuorum: undefined,
-    wipedLeader: undefined,
-    siblingLookup: undefined,
-    membershipChecks: undefined,
-  };
-  const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
-  expect(addressWith({ cluster, workload })).toBe(buildPuzzleLink(own));
+  const saved = JSON.parse(serializeRunDocument({ ...toInitialRunContent(own), puzzle: own.puzzle }));
+  saved.run.cluster = { ...saved.run.cluster, recovery: "waitForLeader", wipedLeader: "stalls" };
+  const upgraded = parseRunDocument(JSON.stringify({ ...saved, model: 6 }));
+  expect(upgraded.ok && addressWith(upgraded.content.inputs.config)).toBe("?scenario=save-the-order");
   expect(addressWith({ seed: config.seed + 1 })).not.toBe(buildPuzzleLink(own));
 });
 

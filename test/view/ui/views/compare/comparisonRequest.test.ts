@@ -10,7 +10,6 @@ import {
   type RunMeasures,
   settingsForEveryMode,
 } from "../../../../../src/model/protocol/comparison.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
@@ -47,7 +46,7 @@ const crash = (at: number, id = 1): TimedCommand => ({
 });
 
 function inputsOf(commands: readonly TimedCommand[] = []): RunInputs {
-  return { modelVersion: MODEL_VERSION, config: defaultRun(47), commands };
+  return { config: defaultRun(47), commands };
 }
 
 function openRun(parts: Partial<OpenRun> = {}): OpenRun {

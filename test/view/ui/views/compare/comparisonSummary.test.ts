@@ -14,7 +14,7 @@ import {
   type RunMeasures,
   settingsForEveryMode,
 } from "../../../../../src/model/protocol/comparison.ts";
-import { kindOfCluster, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { kindOfCluster } from "../../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { NO_TRAFFIC } from "../../../../../src/view/store/traffic.ts";
 import {
@@ -33,7 +33,7 @@ import { healthyTrio } from "../../../../support/frames.ts";
 import { buildClientFigures, buildRequestCounts, CALM_MEASURES } from "../../../../support/runMeasures.ts";
 
 const crash = { at: seconds(6), command: { kind: "crash", replicaId: replicaId(1) } } as const;
-const inputs = { modelVersion: MODEL_VERSION, config: defaultRun(47), commands: [crash] };
+const inputs = { config: defaultRun(47), commands: [crash] };
 const span = { from: seconds(5), to: seconds(12) };
 const order = { kind: "settings", columns: [], inputs, since: "here", ...span } as const;
 

@@ -9,7 +9,6 @@ import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
 import { replay } from "../../../../../src/model/history/replay.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
 import { settingsForEveryMode } from "../../../../../src/model/protocol/comparison.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import {
   buildSettingsComparison,
@@ -32,7 +31,7 @@ const CRASH: Command = { kind: "crash", replicaId: r1 };
 
 function openRun(...timed: readonly (readonly [number, Command])[]): OpenRun {
   const commands = timed.map(([at, command]) => ({ at: seconds(at), command }));
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
+  const inputs = { config, commands };
   return {
     inputs,
     cluster: config.cluster,

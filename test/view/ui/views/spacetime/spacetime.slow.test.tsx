@@ -7,7 +7,6 @@ import { micros, millis, seconds } from "../../../../../src/base/units.ts";
 import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { Timeline } from "../../../../../src/model/history/checkpointTimeline.ts";
 import { explain } from "../../../../../src/model/history/explain.ts";
-import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_CLUSTER, defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import type { Chronicle } from "../../../../../src/model/protocol/events/chronicle.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
@@ -19,14 +18,11 @@ import "../../../../../src/view/ui/views/spacetime/Spacetime.tsx";
 
 const config = { ...defaultRun(1), cluster: { ...DEFAULT_CLUSTER, initialLeader: r1 } };
 const commands = [{ at: seconds(2), command: { kind: "crash", replicaId: r1 } }] as const;
-const written = recordChronicle(
-  new Timeline({ modelVersion: MODEL_VERSION, config, commands }, datasetByName("products")),
-  {
-    from: millis(1_900),
-    to: millis(2_500),
-    limit: 10_000,
-  },
-);
+const written = recordChronicle(new Timeline({ config, commands }, datasetByName("products")), {
+  from: millis(1_900),
+  to: millis(2_500),
+  limit: 10_000,
+});
 const elected = assertDefined(
   written.events.find(({ facts }) => facts.some(({ fact }) => fact.kind === "becameLeader")),
   "an election",

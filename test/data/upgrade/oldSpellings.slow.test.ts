@@ -1,20 +1,29 @@
 // Both spellings of a name give the same run, in every place where a user can type the name.
 import { describe, expect, it } from "vitest";
-import { assertDefined } from "../../../../src/base/assert.ts";
-import { seconds } from "../../../../src/base/units.ts";
-import { applySweptSettings, expandCombinations } from "../../../../src/cli/experiments/parameterSweep.ts";
-import { runScenario } from "../../../../src/cli/headless.ts";
-import { parseScenario, run } from "../../../../src/cli/library.ts";
-import { schemaToType } from "../../../../src/cli/schemaToType.ts";
-import { parseRunDocument } from "../../../../src/data/link/runDocument.ts";
-import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
-import { compileWhatIfActions } from "../../../../src/data/scenarios/lessons/lessonButtons.ts";
-import { puzzleToFile } from "../../../../src/data/scenarios/lessons/puzzleFile.ts";
-import { substituteWhatIfValues } from "../../../../src/data/scenarios/lessons/whatIfCombinations.ts";
-import { ALIASES, type AliasedName } from "../../../../src/data/scenarios/parsing/aliases.ts";
-import { compileScenario, type Scenario, type ScenarioResult } from "../../../../src/data/scenarios/scenario.ts";
-import { buildJsonSchema, type ScenarioFile } from "../../../../src/data/scenarios/schema.ts";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { assertDefined } from "../../../src/base/assert.ts";
+import { seconds } from "../../../src/base/units.ts";
+import { applySweptSettings, expandCombinations } from "../../../src/cli/experiments/parameterSweep.ts";
+import { runScenario } from "../../../src/cli/headless.ts";
+import { parseScenario, run } from "../../../src/cli/library.ts";
+import { parseRunDocument } from "../../../src/data/link/runDocument.ts";
+import { runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
+import { compileWhatIfActions } from "../../../src/data/scenarios/lessons/lessonButtons.ts";
+import { puzzleToFile } from "../../../src/data/scenarios/lessons/puzzleFile.ts";
+import { substituteWhatIfValues } from "../../../src/data/scenarios/lessons/whatIfCombinations.ts";
+import { compileScenario, type Scenario, type ScenarioResult } from "../../../src/data/scenarios/scenario.ts";
+import { buildJsonSchema, type ScenarioFile } from "../../../src/data/scenarios/schema.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+
+const OLD_NAMES = {
+  min: "least",
+  max: "most",
+  hedgeAfter: "askAgainAfter",
+  maxInFlight: "maxOpen",
+  maxReplicasPerMachine: "room",
+  setHedgeAfter: "setAskAgain",
+  randomFaults: "gameDay",
+};
+type RenamedName = keyof typeof OLD_NAMES;
 
 const HEAD = { format: "replicascope-scenario", version: 1, until: "1s" };
 const shards = { count: 2, machines: 3 };
@@ -27,7 +36,7 @@ function unwrap<Value>(result: ScenarioResult<Value>): Value {
 
 const parse = (options: object): ScenarioFile => parseScenario(JSON.stringify({ ...HEAD, ...options }));
 const compile = (options: object): Scenario => unwrap(compileScenario(parse(options)));
-const spellingsOf = (name: AliasedName): readonly [string, string] => [name, ALIASES[name].oldName];
+const spellingsOf = (name: RenamedName): readonly [string, string] => [name, OLD_NAMES[name]];
 
 function applyFlags(options: object, ...flags: readonly string[]): ScenarioFile {
   return unwrap(applySweptSettings(parse(options), assertDefined(expandCombinations(flags, 1)[0], "a combination")));
@@ -87,7 +96,7 @@ function play(file: ScenarioFile): object {
 }
 
 interface OptionPlace {
-  readonly name: AliasedName;
+  readonly name: RenamedName;
   readonly path: string;
   readonly values: readonly [unknown, unknown];
   /** A value that has the right type, but is not allowed. */
@@ -140,9 +149,9 @@ const OPTION_PLACES: readonly OptionPlace[] = [
   ),
 ];
 
-it("has cases for every alias", () => {
+it("has cases for every old name", () => {
   expect(new Set([...OPTION_PLACES.map(({ name }) => name), "randomFaults", "setHedgeAfter"])).toEqual(
-    new Set(Object.keys(ALIASES)),
+    new Set(Object.keys(OLD_NAMES)),
   );
 });
 
@@ -169,9 +178,9 @@ describe.each(OPTION_PLACES)("$name in $path", ({ name, path, values: [value, ot
     ).toThrow(new RegExp(`${old}: is the same option as .*${name}`));
   });
 
-  it.each(spellings)("keeps %s in the parsed file and in errors", (key) => {
-    expect(parse(build({ [key]: value }))).toEqual({ ...HEAD, ...build({ [key]: value }) });
-    for (const wrong of [true, invalid]) expect(() => compile(build({ [key]: wrong }))).toThrow(`${path}.${key}: `);
+  it.each(spellings)("reads %s as the current name, also in errors", (key) => {
+    expect(parse(build({ [key]: value }))).toEqual({ ...HEAD, ...build({ [name]: value }) });
+    for (const wrong of [true, invalid]) expect(() => compile(build({ [key]: wrong }))).toThrow(`${path}.${name}: `);
   });
 
   it.each(spellings)("lets --set %s override either spelling", (key) => {
@@ -180,8 +189,8 @@ describe.each(OPTION_PLACES)("$name in $path", ({ name, path, values: [value, ot
     }
   });
 
-  it.each(spellings)("suggests the current spelling for a misspelled %s", (key) => {
-    expect(() => parse(build({ [`${key}s`]: value }))).toThrow(`Did you mean "${name}"?`);
+  it("corrects a misspelling", () => {
+    expect(() => parse(build({ [`${name}s`]: value }))).toThrow(`Did you mean "${name}"?`);
   });
 });
 
@@ -202,11 +211,10 @@ describe("randomFaults", () => {
     },
   );
 
-  it.each(spellingsOf("randomFaults"))("checks %s, and keeps its spelling", (verb) => {
-    expect(applyFlags(inScript("gameDay"), `actions.0.do=${verb}`)).toMatchObject(inScript(verb));
-    expect(() => parse(inScript(verb, { for: "1s" }))).toThrow(`"${verb}" cannot be undone`);
+  it.each(spellingsOf("randomFaults"))("checks %s", (verb) => {
+    expect(applyFlags(inScript("gameDay"), `actions.0.do=${verb}`)).toMatchObject(inScript("randomFaults"));
+    expect(() => parse(inScript(verb, { for: "1s" }))).toThrow('"randomFaults" cannot be undone');
     expect(() => parse(inScript(verb, { leftOut: ["loss"] }))).toThrow("leftOut: must be true or false");
-    expect(() => parse(inScript(verb.toLowerCase()))).toThrow('Did you mean "randomFaults"?');
     expect(() => compile({ shards, ...inScript(verb, { byZone: true }) })).toThrow("has no zones");
     expect(compile({ cluster: { queueTimeout: "1s" }, ...inScript(verb, { fault: "slow" }) }).warnings).toEqual([]);
   });
@@ -217,21 +225,21 @@ describe("messages", () => {
     expect(() => parse({ shards, actions: [{ at: "0s", do: "setAskAgain" }] })).toThrow(
       "actions[0].hedgeAfter: is missing",
     );
-    expect(() => parse({ maxOpen: 1 })).toThrow('Did you mean "workload.maxInFlight"?');
+    expect(() => parse({ maxInFlight: 1 })).toThrow('Did you mean "workload.maxInFlight"?');
     expect(() => parse({ require: [{ leaderChanges: { atMost: 1 } }] })).toThrow('Did you mean "max"?');
-    expect(() => applyFlags({}, "workload.maxOpn=1")).toThrow(/^(?!.*maxOpen).*Did you mean "maxInFlight"/);
+    expect(() => applyFlags({}, "workload.maxInFligt=1")).toThrow(/^(?!.*maxOpen).*Did you mean "maxInFlight"/);
   });
 
   it("quote a limit with mixed spellings", () => {
     expect(() => parse({ require: [{ leaderChanges: { least: 2, max: 1 } }] })).toThrow(
-      'least: 2 is greater than "max". Lower "least"',
+      'min: 2 is greater than "max". Lower "min"',
     );
   });
 
   it.each(spellingsOf("hedgeAfter"))("warn if %s has no effect, unless it turns hedging off", (key) => {
     const warn = (delay: string): readonly string[] =>
       compile({ cluster: { readPolicy: "leader" }, workload: { [key]: delay } }).warnings;
-    expect(warn("5ms")).toEqual([expect.stringContaining(`workload.${key}: has no effect`)]);
+    expect(warn("5ms")).toEqual([expect.stringContaining("workload.hedgeAfter: has no effect")]);
     expect(warn("0s")).toEqual([]);
   });
 });
@@ -245,9 +253,9 @@ it("leaves the user's own names alone", () => {
   expect(applyFlags(own, 'shards.zones.min=["m1"]', 'shards.zones.least=["m2"]')).toEqual({ ...HEAD, ...own });
 });
 
-it("exports the old spellings", () => {
+it("exports only the current spellings", () => {
   const exported = (options: object): ScenarioFile =>
-    runToScenario({ ...compile(options), modelVersion: MODEL_VERSION }, { at: seconds(1), speed: 1 });
+    runToScenario({ ...compile(options) }, { at: seconds(1), speed: 1 });
   const text = JSON.stringify([
     exported({ workload: { maxInFlight: 3 }, actions: [{ at: "0s", do: "randomFaults", ...FAULTS }] }),
     exported({ shards: { maxReplicasPerMachine: 4 }, actions: [{ at: "0s", do: "setHedgeAfter", hedgeAfter: "1s" }] }),
@@ -255,9 +263,9 @@ it("exports the old spellings", () => {
       assertDefined(compile({ ...PUZZLE, goal: [{ leaderChanges: { min: 1, max: 2 } }] }).puzzle, "a puzzle"),
     ),
   ]);
-  for (const [name, { oldName }] of Object.entries(ALIASES)) {
-    expect(text).toContain(`"${oldName}"`);
-    expect(text).not.toContain(`"${name}"`);
+  for (const [name, oldName] of Object.entries(OLD_NAMES)) {
+    expect(text).toContain(`"${name}"`);
+    expect(text).not.toContain(`"${oldName}"`);
   }
 });
 
@@ -269,9 +277,9 @@ it.each([6, 7, MODEL_VERSION])("reads either spelling in a link of model %i", (m
   expect(current).toEqual(old);
 });
 
-it("marks only the old options as deprecated in the schema and the type", () => {
-  const marked = schemaToType(buildJsonSchema("inline")).match(/(?<=@deprecated .* readonly )\w+/g);
-  expect(new Set(marked)).toEqual(new Set(OPTION_PLACES.map(({ name }) => ALIASES[name].oldName)));
+it("has no old name in the schema, from which the library's types are made", () => {
+  const schema = JSON.stringify(buildJsonSchema("ref"));
+  for (const oldName of Object.values(OLD_NAMES)) expect(schema).not.toContain(`"${oldName}"`);
 });
 
 describe("setHedgeAfter", () => {
@@ -280,8 +288,7 @@ describe("setHedgeAfter", () => {
     expect(current).toEqual(play(parse({ shards, ...place({ do: "setAskAgain", askAgainAfter: "1ms" }) })));
   });
 
-  it("leaves the old action's option required in the library's types", () => {
-    expect(schemaToType(buildJsonSchema("inline"))).toContain("readonly askAgainAfter: string;");
+  it("may mix the spellings of the action and its option", () => {
     const { actions } = parse({ shards, actions: [{ at: "0s", do: "setAskAgain", hedgeAfter: "1ms" }] });
     expect(actions).toEqual([{ at: "0s", do: "setHedgeAfter", hedgeAfter: "1ms" }]);
   });
