@@ -2,6 +2,7 @@
 import "fake-indexeddb/auto";
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../../src/base/assert.ts";
+import { ZERO } from "../../../../../src/base/units.ts";
 import { unpackFragment } from "../../../../../src/data/link/fragment.ts";
 import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";
 import { RunSaver } from "../../../../../src/view/ui/shell/share/runSaver.ts";
@@ -19,7 +20,7 @@ async function pageWithSavedRun(link: string, id: string) {
   const page = await createHeadlessPage();
   const platform = { storage: undefined, locks: undefined, freshId: () => id, requestPersistence: async () => true };
   const saver = await RunSaver.open(page, false, platform);
-  await saver.runs.put({ ...record, kind: "auto", id, text: String(unpackFragment("run", link)) });
+  await saver.runs.put({ ...record, kind: "auto", at: ZERO, id, text: String(unpackFragment("run", link)) });
   const open = async (isNew: boolean) => {
     page.store.getState().dismissNotice();
     await openSavedRun(page, saver, { id, name: "Old" }, isNew);
