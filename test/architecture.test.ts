@@ -338,7 +338,7 @@ const layers: readonly Layer[] = [
     layers: ["base", "model", "data", "drill"],
     packages: ["comlink", "onnxruntime-web", "@huggingface/tokenizers"],
   },
-  { path: "cli", layers: ["base", "model", "data", "drill", "host"], packages: ["node:", "string-width", "undici"] },
+  { path: "cli", layers: ["base", "model", "data", "drill", "host"], packages: ["node:", "string-width"] },
   // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
   {
     path: "phone/run",

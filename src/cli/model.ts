@@ -30,7 +30,7 @@ async function waitToRetry({ status, seconds, attempt }: Retry): Promise<void> {
 }
 
 /** A terminal gets one line that changes, and a log gets a line for each quarter. */
-async function downloadWithProgress(file: ModelFile, options: ModelOptions, hasProxy: boolean): Promise<void> {
+async function downloadWithProgress(file: ModelFile, options: ModelOptions): Promise<void> {
   const { isTTY } = process.stderr;
   const step = isTTY ? 1 : 25;
   let shownPercent: number | undefined;
@@ -41,7 +41,7 @@ async function downloadWithProgress(file: ModelFile, options: ModelOptions, hasP
     shownPercent = percent;
   };
   try {
-    await downloadModelFile(file, { ...options, hasProxy, onProgress, waitToRetry });
+    await downloadModelFile(file, { ...options, onProgress, waitToRetry });
   } finally {
     if (isTTY && shownPercent !== undefined) process.stderr.write("\n");
   }
@@ -54,10 +54,12 @@ async function main(args: readonly string[]): Promise<number> {
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
     process.on(signal, () => process.exit(128 + constants.signals[signal]));
   const missingFiles = Object.values(MODEL_FILES).filter((file) => needsDownload(folder, file));
-  const hasProxy = missingFiles.length > 0 && (await installProxy());
-  if (missingFiles.length > 0) console.error(`Downloading ${MODEL_REPOSITORY} from ${endpoint}`);
+  if (missingFiles.length > 0) {
+    installProxy();
+    console.error(`Downloading ${MODEL_REPOSITORY} from ${endpoint}`);
+  }
   try {
-    for (const file of missingFiles) await downloadWithProgress(file, options, hasProxy);
+    for (const file of missingFiles) await downloadWithProgress(file, options);
   } catch (error) {
     if (!(error instanceof HubUnavailableError)) throw error;
     reportProblem(error.message);

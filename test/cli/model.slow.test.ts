@@ -34,6 +34,9 @@ it.each([
   expect(result).toEqual({ code, out: "", err: expect.stringMatching(err) });
 });
 
+const SOCKS_NO_LOGIN = Uint8Array.of(5, 0);
+const SOCKS_CONNECTED = Uint8Array.of(5, 0, 0, 1, 0, 0, 0, 0, 0, 0);
+
 describe("behind a proxy", () => {
   it("forwards plain HTTP, bypasses the hosts in NO_PROXY, and keeps the token from a redirect's target", async () => {
     const received: unknown[] = [];
@@ -46,7 +49,7 @@ describe("behind a proxy", () => {
       received.push([new URL(url).origin, headers.authorization]);
       response.writeHead(302, { Location: storage }).end();
     });
-    const proxies = { http_proxy: new URL(proxy).host, NO_PROXY: new URL(storage).host };
+    const proxies = { http_proxy: proxy, NO_PROXY: new URL(storage).host };
     const variables = { HF_ENDPOINT, HF_TOKEN: "hf_secret", REPLICASCOPE_MODEL_DIR: createScratchFolder({}) };
     expect(await runModel({ ...proxies, ...variables })).toMatchObject({ code: 2, err: expect.stringMatching("404") });
     expect(received).toEqual([
@@ -55,7 +58,7 @@ describe("behind a proxy", () => {
     ]);
   });
 
-  it("asks for a tunnel to an HTTPS hub, and reports a refusal without the password", async () => {
+  it.each(["HTTPS_PROXY", "HTTP_PROXY"])("tunnels HTTPS through %s, and never prints the password", async (name) => {
     const received: unknown[] = [];
     const proxy = createServer().on("connect", ({ url, headers }, socket) => {
       received.push([url, headers["proxy-authorization"], headers.authorization]);
@@ -63,7 +66,7 @@ describe("behind a proxy", () => {
     });
     const hub = new URL(await listenForTest((_, response) => response.end())).host;
     const { code, err } = await runModel({
-      HTTPS_PROXY: (await listenForTest(proxy)).replace("//", "//me:secret%23@"),
+      [name]: (await listenForTest(proxy)).replace("//", "//me:secret%23@"),
       HF_ENDPOINT: `https://${hub}`,
       HF_TOKEN: "hf_secret",
       REPLICASCOPE_MODEL_DIR: createScratchFolder({}),
@@ -71,6 +74,17 @@ describe("behind a proxy", () => {
     expect(received).toEqual([[hub, `Basic ${btoa("me:secret#")}`, undefined]]);
     expect([code, err]).toEqual([3, expect.stringMatching(/\(407\).*check HTTPS_PROXY/)]);
     expect(err).not.toContain("secret");
+  });
+
+  it("connects through a SOCKS proxy", async () => {
+    const HF_ENDPOINT = await listenForTest((_, response) => response.writeHead(403).end());
+    const replies = [SOCKS_NO_LOGIN, SOCKS_CONNECTED, "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n"];
+    // Without its own listener, the server does not parse the connection as HTTP.
+    const proxy = createServer().removeAllListeners("connection");
+    proxy.on("connection", (socket) => socket.on("data", () => socket.write(replies.shift() ?? "")));
+    const HTTP_PROXY = (await listenForTest(proxy)).replace("http", "socks5");
+    const result = await runModel({ HTTP_PROXY, HF_ENDPOINT, REPLICASCOPE_MODEL_DIR: createScratchFolder({}) });
+    expect(result).toMatchObject({ code: 2, err: expect.stringContaining("status 404") });
   });
 });
 

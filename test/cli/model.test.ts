@@ -27,7 +27,7 @@ describe("the download of a file", () => {
   function download(endpoint: string, options: Partial<HubDownload> = {}) {
     const [folder, waits] = [stubModelFolder(), [] as number[]];
     const waitToRetry = async ({ seconds }: Retry) => void waits.push(seconds);
-    const usual = { endpoint, folder, token: undefined, hasProxy: false, onProgress: vi.fn(), waitToRetry };
+    const usual = { endpoint, folder, token: undefined, onProgress: vi.fn(), waitToRetry };
     return { folder, waits, done: downloadModelFile(file, { ...usual, ...options }) };
   }
 
@@ -60,7 +60,7 @@ describe("the download of a file", () => {
     ["sends too much and never ends", (_, out) => out.write("weights and more"), InputError, "is damaged"],
     ["lacks the file", (_, out) => out.writeHead(404).end(), InputError, "status 404"],
     ["wants a token", (_, out) => out.writeHead(401).end(), InputError, "status 401: set HF_TOKEN"],
-    ["is blocked", (_, out) => out.writeHead(403).end(), HubUnavailableError, "set HTTPS_PROXY"],
+    ["is blocked", (_, out) => out.writeHead(403).end(), HubUnavailableError, "check HTTPS_PROXY"],
     ["is down", (_, out) => out.writeHead(503).end(), HubUnavailableError, "status 503 after 3 retries"],
     ["limits the rate", (_, out) => out.writeHead(429).end(), HubUnavailableError, "set HF_TOKEN"],
     ["hangs up", (_, out) => out.write("wei", () => out.destroy()), HubUnavailableError, "Could not download"],
@@ -162,10 +162,11 @@ describe("the options", () => {
     "http://me:secret#1@proxy.test",
     "http://me:secret%E9@proxy.test",
     "http://me:secret@proxy.test/proxy.pac",
-  ])("refuse the proxy %s without printing its password", async (url) => {
+    "me:secret@proxy.test:3128",
+  ])("refuse the proxy %s without printing its password", (url) => {
     stubModelFolder();
     vi.stubEnv("https_proxy", url);
-    await expect(installProxy()).rejects.toThrow(/^https_proxy: (?!.*secret)/s);
+    expect(installProxy).toThrow(/^HTTPS_PROXY or HTTP_PROXY: (?!.*secret)/s);
   });
 });
 

@@ -27,7 +27,6 @@ export interface HubDownload extends Pick<DownloadOptions, "maxStallMs" | "onPro
   readonly endpoint: string;
   readonly folder: string;
   readonly token: string | undefined;
-  readonly hasProxy: boolean;
   readonly waitToRetry: (retry: Retry) => Promise<void>;
 }
 
@@ -51,14 +50,12 @@ function describeNetworkError(error: unknown): string {
 
 /** Retries within the limits. Throws a {@link HubUnavailableError} if the hub remains unavailable. */
 async function requestFile(url: string, file: ModelFile, options: HubDownload): Promise<Download> {
-  const { endpoint, token, hasProxy, waitToRetry, onProgress, maxStallMs } = options;
+  const { endpoint, token, waitToRetry, onProgress, maxStallMs } = options;
   const unavailable = (reason: string, advice: string): HubUnavailableError =>
     new HubUnavailableError(
       `Could not download ${file.path} from ${endpoint} (${reason}): ${advice}, or set HF_ENDPOINT to a mirror.`,
     );
-  const networkAdvice = hasProxy
-    ? "check HTTPS_PROXY, HTTP_PROXY and NO_PROXY, try again later"
-    : "try again later, set HTTPS_PROXY if your network has a proxy";
+  const networkAdvice = "try again later, check HTTPS_PROXY and NO_PROXY if your network has a proxy";
   // `fetch` drops this header when it follows a redirect to another origin.
   const headers: Record<string, string> = token === undefined ? {} : { Authorization: `Bearer ${token}` };
   for (let retries = 0, waitedSeconds = 0; ; retries += 1) {
