@@ -65,6 +65,7 @@ const dataPackages: Readonly<Record<string, readonly string[]>> = {
   formats: ["d3-dsv"],
   projection: ["umap-js"],
   readers: [
+    "@exodus/bytes",
     "fflate",
     "d3-dsv",
     "hyparquet",

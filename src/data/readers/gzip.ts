@@ -1,8 +1,8 @@
 /** Decompresses gzip files, with a size limit and checksum verification. */
+import { crc32 } from "@exodus/bytes/crc.js";
 import { Gunzip } from "fflate";
 import { concatBytes } from "../../base/concatBytes.ts";
 import { hasSignature, toDataView } from "./bytes.ts";
-import { computeCrc32 } from "./crc32.ts";
 import { fileExtension } from "./fileExtension.ts";
 import { rejectFile } from "./vectorTable.ts";
 
@@ -59,7 +59,7 @@ function decompress(bytes: Uint8Array): Uint8Array {
   const [view, trailer] = [toDataView(bytes), bytes.length - TRAILER_BYTES];
   // A file of several gzip members has a checksum for each of them, so the last checksum does not cover the whole.
   if (members > 1) return decompressed;
-  if (view.getUint32(trailer + 4, true) === length && view.getUint32(trailer, true) === computeCrc32(decompressed))
+  if (view.getUint32(trailer + 4, true) === length && view.getUint32(trailer, true) === crc32(decompressed))
     return decompressed;
   rejectFile(`The compressed file does not match its checksum at byte ${trailer}: it is truncated or damaged.`);
 }

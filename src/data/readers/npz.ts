@@ -1,9 +1,9 @@
 /** Reader of NumPy's format .npz: a ZIP archive with an array of vectors, and perhaps arrays of ids and texts. */
+import { crc32 } from "@exodus/bytes/crc.js";
 import { unzipSync } from "fflate";
 import { isSupportedDtype } from "./binaryNumbers.ts";
 import { hasSignature, toDataView } from "./bytes.ts";
 import { formatColumnNames, quoteCell } from "./cellParsing.ts";
-import { computeCrc32 } from "./crc32.ts";
 import { MAX_DECOMPRESSED_BYTES } from "./gzip.ts";
 import { byteVectorNotes, matrixRows, type NpyArray, parseNpyHeader } from "./npy.ts";
 import { createNpyLabelReader } from "./npyLabels.ts";
@@ -62,7 +62,7 @@ function readArrays(bytes: Uint8Array): ReadonlyMap<string, NpyArray> {
   const checksums = checksumsIn(bytes);
   for (const [name, content] of Object.entries(files)) {
     const checksum = checksums[entryNames.lastIndexOf(name)];
-    if (checksum !== undefined && computeCrc32(content) !== checksum) {
+    if (checksum !== undefined && crc32(content) !== checksum) {
       rejectFile(`${name} in the file does not match its checksum: the file is damaged.`);
     }
     if (!hasSignature(content, "\x93NUMPY")) rejectFile(`${name} in the file is not a NumPy array.`);
