@@ -66,6 +66,7 @@ const dataPackages: Readonly<Record<string, readonly string[]>> = {
   projection: ["umap-js"],
   readers: [
     "@exodus/bytes",
+    "@zip.js/zip.js",
     "fflate",
     "d3-dsv",
     "hyparquet",

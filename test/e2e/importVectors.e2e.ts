@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Locator, Page } from "@playwright/test";
+import { npz } from "../data/readers/binaryFileBuilders.ts";
 import { sampleJsonLines, sampleNumpyFile } from "../support/sampleVectorFiles.ts";
 import { SINGLE_ATTEMPT } from "../support/timeouts.ts";
 import {
@@ -102,6 +103,13 @@ test("a JSON Lines file loads on every replica, can be searched by item, and res
   await page.keyboard.press("r");
   await expect(clock(page)).toHaveText("5.000 s");
   await expect.poll(() => runHash(page)).toBe(hash);
+});
+
+test("a compressed NumPy archive is unpacked in the browser", async ({ page }) => {
+  const { name, bytes } = npz({ vectors: numpy.buffer }, true);
+  await openPaused(page);
+  await load(page, { ...numpy, name, buffer: Buffer.from(bytes) });
+  await expect.poll(() => readCardValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
 });
 
 test("a NumPy file starts a run that undo restores after switching data sets", {

@@ -26,6 +26,10 @@ const MODEL_RUNTIME_EXCEPTIONS: Exceptions = {
   float16array: "ONNX Runtime tests for it first.",
 };
 
+const REST_EXCEPTIONS: Exceptions = {
+  "symbol-asyncdispose": "zip.js uses a symbol of its own where this one is missing.",
+};
+
 const PHONE_PAGE_EXCEPTIONS: Exceptions = {
   "array-prototype-tosorted": "The page only tests for it, to decide whether the worker can run.",
 };
@@ -54,8 +58,9 @@ function readPhoneElements(tag: "script" | "style"): readonly string[] {
 for (const isRest of [false, true]) {
   test(`the scripts of the page and its workers, ${isRest ? "in" : "outside"} the chunks named rest`, () => {
     const files = [...listFiles(".", ".js"), ...listFiles("assets", ".js")];
+    const chunkExceptions = isRest ? REST_EXCEPTIONS : {};
     for (const file of files.filter((name) => name.includes("rest-") === isRest)) {
-      const exceptions = file.includes("modelRuntime-") ? MODEL_RUNTIME_EXCEPTIONS : {};
+      const exceptions = file.includes("modelRuntime-") ? MODEL_RUNTIME_EXCEPTIONS : chunkExceptions;
       const uses = findUnsupportedScript(read(file), SUPPORTED_BROWSERS.page);
       expect.soft(omitExceptions(uses, exceptions), file).toEqual([]);
     }

@@ -60,7 +60,7 @@ function wrapLibraryReader(sheetOf: (bytes: Uint8Array) => Promise<Sheet>): Read
 
 const READERS_BY_SIGNATURE: readonly (readonly [signature: string, read: Reader])[] = [
   ["\x93NUMPY", wrapMatrixReader(readNpy)],
-  ["PK\x03\x04", (bytes, choices, content) => content.readSheets(readNpzSheets(bytes, choices), choices)],
+  ["PK\x03\x04", async (bytes, choices, content) => content.readSheets(await readNpzSheets(bytes, choices), choices)],
   ["PAR1\x15", wrapLibraryReader(parquetSheet)],
   ["ARROW1", wrapLibraryReader(arrowSheet)],
   ["\xff\xff\xff\xff", wrapLibraryReader(arrowSheet)],

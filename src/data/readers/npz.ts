@@ -1,8 +1,7 @@
 /** Reader of NumPy's format .npz: a ZIP archive with an array of vectors, and perhaps arrays of ids and texts. */
-import { crc32 } from "@exodus/bytes/crc.js";
-import { unzipSync } from "fflate";
+import { type FileEntry, Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from "@zip.js/zip.js/lib/zip-core-custom.js";
 import { isSupportedDtype } from "./binaryNumbers.ts";
-import { hasSignature, toDataView } from "./bytes.ts";
+import { hasSignature } from "./bytes.ts";
 import { formatColumnNames, quoteCell } from "./cellParsing.ts";
 import { MAX_DECOMPRESSED_BYTES } from "./gzip.ts";
 import { byteVectorNotes, matrixRows, type NpyArray, parseNpyHeader } from "./npy.ts";
@@ -10,64 +9,29 @@ import { createNpyLabelReader } from "./npyLabels.ts";
 import { SAMPLE_ROWS, type Sheet, type SheetField } from "./sheet.ts";
 import { firstErrorLine, MAX_DIMENSION, rejectFile, type VectorReadOptions } from "./vectorTable.ts";
 
-/** Signatures in a ZIP archive: of the end of its directory, and of each entry in the directory. */
-const DIRECTORY_END = 0x06054b50;
-const ENTRY = 0x02014b50;
-/** Lengths in bytes of the end of the directory, and of each entry, without names and comments. */
-const END_BYTES = 22;
-const ENTRY_BYTES = 46;
+/** The page already reads files in a worker. Any name is safe, because nothing is unpacked to disk. */
+const ZIP_OPTIONS = { checkCrc32: true, useWebWorkers: false, filenameValidation: "tolerant" } as const;
 
-/** The checksums of the files in a ZIP archive, in its order. Empty above 4 GB, where they are stored differently. */
-function checksumsIn(bytes: Uint8Array): readonly number[] {
-  const view = toDataView(bytes);
-  let end = bytes.length - END_BYTES;
-  while (end > 0 && view.getUint32(end, true) !== DIRECTORY_END) end -= 1;
-  const sums: number[] = [];
-  for (
-    let offset = view.getUint32(end + 16, true);
-    offset + ENTRY_BYTES <= end && view.getUint32(offset, true) === ENTRY;
-  ) {
-    sums.push(view.getUint32(offset + 16, true));
-    offset +=
-      ENTRY_BYTES +
-      view.getUint16(offset + 28, true) +
-      view.getUint16(offset + 30, true) +
-      view.getUint16(offset + 32, true);
-  }
-  return sums;
+async function readArray(entry: FileEntry): Promise<NpyArray> {
+  const content = await entry
+    .getData(new Uint8ArrayWriter())
+    .catch((error: unknown) => rejectFile(`${entry.filename} in the file is damaged (${firstErrorLine(error)}).`));
+  if (!hasSignature(content, "\x93NUMPY")) rejectFile(`${entry.filename} in the file is not a NumPy array.`);
+  return parseNpyHeader(content);
 }
 
-function readArrays(bytes: Uint8Array): ReadonlyMap<string, NpyArray> {
-  let size = 0;
-  const entryNames: string[] = [];
-  let files: Record<string, Uint8Array>;
-  try {
-    files = unzipSync(bytes, {
-      filter: ({ name, originalSize }) => {
-        entryNames.push(name);
-        const isArray = name.endsWith(".npy");
-        if (isArray) size += originalSize;
-        return isArray && size <= MAX_DECOMPRESSED_BYTES;
-      },
-    });
-  } catch (error) {
+async function readArrays(bytes: Uint8Array): Promise<ReadonlyMap<string, NpyArray>> {
+  const entries = await new ZipReader(new Uint8ArrayReader(bytes), ZIP_OPTIONS).getEntries().catch((error: unknown) => {
     const reason = firstErrorLine(error);
     rejectFile(
       `The file of ${bytes.length} bytes is not a complete ZIP archive (${reason}): it is truncated or damaged.`,
     );
-  }
-  if (size > MAX_DECOMPRESSED_BYTES)
+  });
+  const files = entries.filter((entry) => !entry.directory).filter(({ filename }) => filename.endsWith(".npy"));
+  if (files.reduce((sum, file) => sum + file.uncompressedSize, 0) > MAX_DECOMPRESSED_BYTES)
     rejectFile(`The arrays in the file have more than ${MAX_DECOMPRESSED_BYTES / (1 << 30)} GB.`);
   const arrays = new Map<string, NpyArray>();
-  const checksums = checksumsIn(bytes);
-  for (const [name, content] of Object.entries(files)) {
-    const checksum = checksums[entryNames.lastIndexOf(name)];
-    if (checksum !== undefined && crc32(content) !== checksum) {
-      rejectFile(`${name} in the file does not match its checksum: the file is damaged.`);
-    }
-    if (!hasSignature(content, "\x93NUMPY")) rejectFile(`${name} in the file is not a NumPy array.`);
-    arrays.set(name.slice(0, -".npy".length), parseNpyHeader(content));
-  }
+  for (const file of files) arrays.set(file.filename.slice(0, -".npy".length), await readArray(file));
   return arrays;
 }
 
@@ -111,8 +75,8 @@ function sheetOf(
 }
 
 /** Returns one sheet per numeric matrix in the archive, and one for the array that the user named. */
-export function readNpzSheets(bytes: Uint8Array, choices: VectorReadOptions): readonly Sheet[] {
-  const arrays = readArrays(bytes);
+export async function readNpzSheets(bytes: Uint8Array, choices: VectorReadOptions): Promise<readonly Sheet[]> {
+  const arrays = await readArrays(bytes);
   const matrices = [...arrays].filter(
     ([name, { type, axes }]) => name === choices.vectorColumns || (isSupportedDtype(type) && axes.length === 2),
   );

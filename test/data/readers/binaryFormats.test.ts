@@ -127,7 +127,7 @@ describe("a NumPy archive", () => {
       if (read.ok) expect(read.table.vectors).toEqual(sound.vectors);
       else found.add(read.problem.message);
     }
-    expect(found).toContain("a.npy in the file does not match its checksum: the file is damaged.");
+    expect(found).toContain("a.npy in the file is damaged (Invalid CRC32).");
   });
 
   it("gives row numbers where an array of words repeats them", async () => {
