@@ -259,6 +259,8 @@ function uiLayer(path: string, imported: readonly string[]): Layer {
   if (path === `${ui}/views/map`) packages.push("comlink");
   // The diagram's slides are saved as a zip file.
   if (path === `${ui}/views/spacetime`) packages.push("fflate");
+  // The presenter listens to the class server's events.
+  if (path === `${ui}/teaching/presenter`) packages.push("eventsource-parser");
   return { path, layers: [...belowUi, ...imported], packages };
 }
 

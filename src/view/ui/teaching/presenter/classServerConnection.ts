@@ -1,4 +1,5 @@
 /** The projector window's connection to the classroom server. It makes no requests without a lecturer token. */
+import { EventSourceParserStream } from "eventsource-parser/stream";
 import {
   type LecturerEvent,
   type LecturerRequest,
@@ -35,18 +36,14 @@ async function requestFromServer(key: string, signal: AbortSignal, message?: Lec
   return response;
 }
 
-/** Parses server-sent events by hand, because `EventSource` cannot send the token in a header. */
+/** Reads server-sent events from a `fetch`, because `EventSource` cannot send the token in a header. */
 async function* readEvents({ headers, body }: Response): AsyncGenerator<LecturerEvent> {
   // Some static servers return the app's HTML for every URL.
   if (body === null || headers.get("Content-Type")?.startsWith("text/event-stream") !== true)
     throw new TokenRejectedError();
-  const reader = body.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = "";
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    const lines = (rest + part.value).split("\n");
-    rest = lines.pop() ?? "";
-    for (const line of lines) if (line.startsWith("data: ")) yield lecturerEventSchema.parse(JSON.parse(line.slice(6)));
-  }
+  const reader = body.pipeThrough(new TextDecoderStream()).pipeThrough(new EventSourceParserStream()).getReader();
+  for (let event = await reader.read(); !event.done; event = await reader.read())
+    yield lecturerEventSchema.parse(JSON.parse(event.value.data));
 }
 
 /** Reconnects automatically, and sends the latest message of each kind after every reconnection. */

@@ -8,6 +8,10 @@ import {
 } from "../../../../../src/view/storage/lecturerToken.ts";
 import { ClassServerConnection } from "../../../../../src/view/ui/teaching/presenter/classServerConnection.ts";
 
+function respondWithEvents(body: ReadableStream) {
+  return { ok: true, status: 200, headers: new Map([["Content-Type", "text/event-stream"]]), body };
+}
+
 it("resends its state when the tab gains the focus, in case another tab hosted meanwhile", async () => {
   const key = "a".repeat(32);
   location.hash = `#lead=${key}`;
@@ -15,9 +19,8 @@ it("resends its state when the tab gains the focus, in case another tab hosted m
   const posted: unknown[] = [];
   vi.stubGlobal("fetch", async (_: string, { body, signal }: RequestInit) => {
     if (typeof body === "string") posted.push(JSON.parse(body));
-    const read = () => new Promise((resolve) => signal?.addEventListener("abort", () => resolve({ done: true })));
-    const events = { pipeThrough: () => ({ getReader: () => ({ read }) }) };
-    return { ok: true, status: 200, headers: new Map([["Content-Type", "text/event-stream"]]), body: events };
+    const events = new ReadableStream({ start: (stream) => signal?.addEventListener("abort", () => stream.close()) });
+    return respondWithEvents(events);
   });
   const onEnd = vi.fn();
   const connection = new ClassServerConnection({ onEvent: () => undefined, onEnd });
@@ -47,9 +50,15 @@ async function connectUntilStopped(letter: string) {
   vi.stubGlobal("fetch", async (_: string, { body, headers }: RequestInit) => {
     if (!JSON.stringify(headers).includes(letter.repeat(32))) return { status: 403 };
     if (typeof body === "string") posted.push(JSON.parse(body));
-    const parts = [{ value: `data: ${JSON.stringify({ kind: "roster", roster })}\n` }];
-    const events = { pipeThrough: () => ({ getReader: () => ({ read: async () => parts.pop() ?? { done: true } }) }) };
-    return { ok: true, status: 200, headers: new Map([["Content-Type", "text/event-stream"]]), body: events };
+    const event = new TextEncoder().encode(`data: ${JSON.stringify({ kind: "roster", roster })}\n\n`);
+    return respondWithEvents(
+      new ReadableStream({
+        start: (stream) => {
+          stream.enqueue(event);
+          stream.close();
+        },
+      }),
+    );
   });
   onTestFinished(() => {
     localStorage.clear();
