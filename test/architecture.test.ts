@@ -259,6 +259,8 @@ function uiLayer(path: string, imported: readonly string[]): Layer {
   if (path === `${ui}/views/map`) packages.push("comlink");
   // The diagram's slides are saved as a zip file.
   if (path === `${ui}/views/spacetime`) packages.push("fflate");
+  // The drill remembers its trials.
+  if (path === `${ui}/views/drill`) packages.push("lru-cache");
   // The presenter listens to the class server's events.
   if (path === `${ui}/teaching/presenter`) packages.push("eventsource-parser");
   return { path, layers: [...belowUi, ...imported], packages };
@@ -304,7 +306,7 @@ const layers: readonly Layer[] = [
     // Sharding builds on ordinary clusters, which do not know about each other.
     path: "model/shards",
     layers: ["base", protocol, "model/network", "model/replica", "model/client", "model/cluster", "model/observers"],
-    packages: [],
+    packages: ["lru-cache"],
   },
   {
     path: "model/history",
@@ -342,7 +344,7 @@ const layers: readonly Layer[] = [
     layers: ["base", "model", "data", "drill"],
     packages: ["comlink", "onnxruntime-web", "@huggingface/tokenizers"],
   },
-  { path: "cli", layers: ["base", "model", "data", "drill", "host"], packages: ["node:", "string-width"] },
+  { path: "cli", layers: ["base", "model", "data", "drill", "host"], packages: ["node:", "lru-cache", "string-width"] },
   // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
   {
     path: "phone/run",

@@ -1,6 +1,7 @@
 /** Lays out plain text for a terminal. */
+
+import { LRUCache } from "lru-cache";
 import stringWidth from "string-width";
-import { LruCache } from "../base/lruCache.ts";
 
 /** Width of help pages and summaries, in columns. It is fixed so that the output is the same everywhere. */
 export const TEXT_COLUMNS = 100;
@@ -8,13 +9,16 @@ export const TEXT_COLUMNS = 100;
 const MAX_CACHED_WIDTHS = 1_000;
 
 /** Splitting text into graphemes is slow, and fitting a summary measures the same texts many times. */
-const nonAsciiWidths = new LruCache<string, number>(MAX_CACHED_WIDTHS);
+const nonAsciiWidths = new LRUCache<string, number>({
+  max: MAX_CACHED_WIDTHS,
+  memoMethod: (text) => stringWidth(text),
+});
 
 /** The terminal columns that `text` takes: two for a CJK character or an emoji, and none for a combining mark. */
 export function measureWidth(text: string): number {
   // ASCII text needs no measuring, and this punctuation is as wide as a full stop.
   const plain = text.replace(/[\u00a0–‘’“”…]/g, ".");
-  return /[^ -~]/.test(plain) ? nonAsciiWidths.get(plain, () => stringWidth(plain)) : plain.length;
+  return /[^ -~]/.test(plain) ? nonAsciiWidths.memo(plain) : plain.length;
 }
 
 function fillToWidth(text: string, width: number): string {

@@ -1,5 +1,5 @@
 /** Computes a drill's table, and then its suggestions and the searches for a lost write. The command and the library share it. */
-import { LruCache } from "../../base/lruCache.ts";
+import { LRUCache } from "lru-cache";
 import type { FailureId } from "../../data/databases/failures.ts";
 import type { DrillColumn, DrillTable, LossSearch, TrialResult, TrialRunner } from "../../drill/drillTypes.ts";
 import type { ColumnSuggestions } from "../../drill/explanationText.ts";
@@ -36,12 +36,13 @@ export interface DrillOutcome {
 
 /** The suggestions for different failures need many of the same trials. */
 function rememberResults(runner: TrialRunner): TrialRunner {
-  const results = new LruCache<string, TrialResult>(MAX_REMEMBERED_TRIALS);
+  const results = new LRUCache<string, TrialResult>({ max: MAX_REMEMBERED_TRIALS });
   return {
     run: async (task, signal) => {
       const key = JSON.stringify(task);
-      const result = results.find(key) ?? (await runner.run(task, signal));
-      return results.get(key, () => result);
+      const result = results.get(key) ?? (await runner.run(task, signal));
+      results.set(key, result);
+      return result;
     },
   };
 }

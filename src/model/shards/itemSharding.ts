@@ -1,12 +1,12 @@
 /** Decides which shard each item belongs to, and divides the dataset among the shards. */
 import { assertDefined } from "../../base/assert.ts";
 import { createHash, feedText } from "../../base/hash.ts";
-import { getCacheFor, type LruCache } from "../../base/lruCache.ts";
 import { catalogueOf } from "../cluster/state.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import { fillShard } from "./evenLoad.ts";
 import { computeCentroids, type ShardCentroids, shardsByDistance } from "./kMeansSharding.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
+import { getOrCompute, type ShardingCache } from "./shardingCache.ts";
 
 /** Everything that determines an item's shard. It never changes during a run. */
 export interface ShardingScheme {
@@ -55,7 +55,7 @@ export function shardByFirstVector(
 }
 
 /** The parts of each dataset, one for each shard. A dataset never changes, so later runs share its parts. */
-const splitCache = new WeakMap<DatasetContent, LruCache<ShardCentroids | number, readonly DatasetContent[]>>();
+const splitCache: ShardingCache<DatasetContent, ShardCentroids | number, readonly DatasetContent[]> = new WeakMap();
 
 function computeSplit(dataset: DatasetContent, scheme: ShardingScheme): readonly DatasetContent[] {
   const { name, label, similarity, dimension, items, initialCount } = dataset;
@@ -77,7 +77,7 @@ function computeSplit(dataset: DatasetContent, scheme: ShardingScheme): readonly
 }
 
 function splitOnce(dataset: DatasetContent, scheme: ShardingScheme): readonly DatasetContent[] {
-  return getCacheFor(splitCache, dataset).get(scheme.regions ?? scheme.count, () => computeSplit(dataset, scheme));
+  return getOrCompute(splitCache, dataset, scheme.regions ?? scheme.count, () => computeSplit(dataset, scheme));
 }
 
 /** The part of `dataset` that each shard has. A single shard has all of it. */

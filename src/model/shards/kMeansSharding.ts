@@ -5,9 +5,9 @@
  * centres.
  */
 import { assertDefined } from "../../base/assert.ts";
-import { getCacheFor, type LruCache } from "../../base/lruCache.ts";
 import { nextFraction, type RngState, randomIntBelow, rngStream, StreamKind } from "../../base/rng.ts";
 import type { CatalogueItem } from "../client/workload.ts";
+import { getOrCompute, type ShardingCache } from "./shardingCache.ts";
 
 /** The centre of a shard's items, as a vector of unit length. */
 type Centre = Float64Array;
@@ -138,8 +138,8 @@ function runKMeans(catalogue: readonly CatalogueItem[], count: number, seed: num
 }
 
 /** Cached clusterings. Catalogues are immutable, so runs with the same seed and shard count share a result. */
-const centroidCache = new WeakMap<readonly CatalogueItem[], LruCache<string, ShardCentroids>>();
+const centroidCache: ShardingCache<readonly CatalogueItem[], string, ShardCentroids> = new WeakMap();
 
 export function computeCentroids(catalogue: readonly CatalogueItem[], count: number, seed: number): ShardCentroids {
-  return getCacheFor(centroidCache, catalogue).get(`${count} ${seed}`, () => runKMeans(catalogue, count, seed));
+  return getOrCompute(centroidCache, catalogue, `${count} ${seed}`, () => runKMeans(catalogue, count, seed));
 }

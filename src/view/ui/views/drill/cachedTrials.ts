@@ -1,5 +1,5 @@
 /** The page's runner of trials. It answers from memory or from the browser's storage, and starts workers only for the other tasks. */
-import { LruCache } from "../../../../base/lruCache.ts";
+import { LRUCache } from "lru-cache";
 import type { OpenTrialPool, TrialPool, TrialResult, TrialTask } from "../../../../drill/drillTypes.ts";
 import type { TrialStorage } from "../../../storage/trialStorage.ts";
 
@@ -10,7 +10,7 @@ export class CachedTrials {
   readonly #openPool: OpenTrialPool;
   readonly #storage: TrialStorage | undefined;
   /** Trials are deterministic, so the task's JSON identifies the result. */
-  readonly #results = new LruCache<string, TrialResult>(MAX_CACHED_TRIALS);
+  readonly #results = new LRUCache<string, TrialResult>({ max: MAX_CACHED_TRIALS });
   #pool: TrialPool | undefined;
 
   constructor(openPool: OpenTrialPool, storage: TrialStorage | undefined) {
@@ -21,15 +21,19 @@ export class CachedTrials {
   async run(task: TrialTask, signal: AbortSignal): Promise<TrialResult> {
     signal.throwIfAborted();
     const key = JSON.stringify(task);
-    const cached = this.#results.find(key) ?? (await this.#storage?.find(key));
-    if (cached !== undefined) return this.#results.get(key, () => cached);
+    const cached = this.#results.get(key) ?? (await this.#storage?.find(key));
+    if (cached !== undefined) {
+      this.#results.set(key, cached);
+      return cached;
+    }
     // The cached results go first. If a search finds its loss among them, it aborts this task before a worker starts.
     await new Promise((resolve) => setTimeout(resolve));
     signal.throwIfAborted();
     this.#pool ??= this.#openPool();
     const result = await this.#pool.run(task, signal);
-    if (this.#results.find(key) === undefined) void this.#storage?.save(key, result);
-    return this.#results.get(key, () => result);
+    if (!this.#results.has(key)) void this.#storage?.save(key, result);
+    this.#results.set(key, result);
+    return result;
   }
 
   /** The next task that is not cached starts new workers. */
