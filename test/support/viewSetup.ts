@@ -1,4 +1,4 @@
-// Vitest setup for view tests: adds DOM matchers, and clears the document after each test.
+// Vitest setup for view tests: adds DOM matchers and a worker, and clears the document after each test.
 
 import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
@@ -6,6 +6,16 @@ import { afterEach } from "vitest";
 import "./patchMatchMedia.ts";
 import "./patchViewSpeed.ts";
 import { WAIT_TIMEOUT_MS } from "./timeouts.ts";
+
+/** happy-dom has no workers. This one fails to load, so the map computes its projection on the main thread. */
+class UnloadableWorker extends EventTarget {
+  postMessage(): void {
+    queueMicrotask(() => this.dispatchEvent(new Event("error")));
+  }
+  terminate(): void {}
+}
+
+Object.assign(globalThis, { Worker: UnloadableWorker });
 
 afterEach(() => {
   cleanup();

@@ -19,7 +19,7 @@ export function HistoryScroller({ history, children }: HistoryScrollerProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new operation need not change the chart's size.
   useLayoutEffect(() => {
     const element = scroller.current;
-    if (element === null || typeof ResizeObserver === "undefined") return undefined;
+    if (element === null) return undefined;
     const measure = (): void => {
       setCanScrollBack(element.scrollLeft > 1);
       setCanScrollForward(element.scrollWidth - element.clientWidth - element.scrollLeft > 1);

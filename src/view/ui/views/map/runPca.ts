@@ -48,13 +48,11 @@ export async function runPca(
 ): Promise<PcaPlane> {
   // The buffer is transferred to the worker, so the fallback needs its own copy.
   const createRequest = () => ({ rows: sampledRows(rows, dimension), dimension });
-  if (typeof Worker !== "undefined") {
-    const worker = new Worker(new URL("./planeWorker.ts", import.meta.url), { type: "module", name: "plane" });
-    try {
-      return await runWorkerTask<PcaPlane>(worker, createRequest(), onProgress, end);
-    } catch (error) {
-      if (!(error instanceof WorkerFailedError)) throw error;
-    }
+  const worker = new Worker(new URL("./planeWorker.ts", import.meta.url), { type: "module", name: "plane" });
+  try {
+    return await runWorkerTask<PcaPlane>(worker, createRequest(), onProgress, end);
+  } catch (error) {
+    if (!(error instanceof WorkerFailedError)) throw error;
+    return await runOnMainThread(createRequest(), onProgress, end);
   }
-  return await runOnMainThread(createRequest(), onProgress, end);
 }
