@@ -2,7 +2,6 @@
 
 import type { ReplicaId } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
-import { withFields } from "../../base/withFields.ts";
 import { type ClusterKind, kindOfCluster, type RunConfig } from "../protocol/config/config.ts";
 import type { ClientEvent } from "../protocol/events/events.ts";
 import type { Message } from "../protocol/network/messages.ts";
@@ -52,9 +51,7 @@ function buildRequest(context: ClientStepContext, operation: ClientOperation): M
   if (ask.kind === "write") {
     const request = { kind: "writeRequest", requestId, operation: ask.operation } as const;
     const { includesDeadline } = getWriteRouting(context);
-    return includesDeadline
-      ? withFields(request, { waits: { since: context.at, until: operation.deadline } })
-      : request;
+    return includesDeadline ? { ...request, waits: { since: context.at, until: operation.deadline } } : request;
   }
   const policy = context.config.cluster.readPolicy;
   const atLeast = policy === "monotonic" ? context.state.newestRead : context.state.session;

@@ -2,7 +2,6 @@
 
 import type { Address, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { withFields } from "../../base/withFields.ts";
 import type { ReplicaEvent } from "../protocol/events/events.ts";
 import { compareVersions } from "../protocol/item.ts";
 import type { Configuration } from "../protocol/membership/membership.ts";
@@ -38,7 +37,7 @@ export function sendAcknowledgement({ state, effects }: StepContext, to: Address
 
 function withDownReplicas({ controller }: ReplicaState, message: Message): Message {
   if (!controller?.config.announcesDown || controller.down.length === 0) return message;
-  return message.kind === "clientReply" ? withFields(message, { down: controller.down }) : message;
+  return message.kind === "clientReply" ? { ...message, down: controller.down } : message;
 }
 
 /**
@@ -48,7 +47,7 @@ function withDownReplicas({ controller }: ReplicaState, message: Message): Messa
 function withMembership(state: ReplicaState, message: Message): Message {
   if (message.kind !== "clientReply" && message.kind !== "leaderName") return message;
   const configuration = lastCommitted(state);
-  return configuration === undefined ? message : withFields(message, { configuration });
+  return configuration === undefined ? message : { ...message, configuration };
 }
 
 export function report(context: StepContext, event: ReplicaEvent): void {

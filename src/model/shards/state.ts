@@ -4,7 +4,6 @@ import { createHash, type HashState } from "../../base/hash.ts";
 import { type LogIndex, type ReplicaId, replicaId, replicaIds, type Term } from "../../base/ids.ts";
 import { nextUint32, type RngState, rngStream, StreamKind } from "../../base/rng.ts";
 import { type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
-import { withFields } from "../../base/withFields.ts";
 import { createWorkload, type Workload } from "../client/workload.ts";
 import { type ControllerGroup, createControllerGroup } from "../cluster/controllerGroup.ts";
 import { type ClusterState, catalogueOf } from "../cluster/state.ts";
@@ -280,7 +279,7 @@ export function configOfShard(
   return {
     ...config,
     seed: ownSeed,
-    cluster: withFields(cluster, { ...scanTime, shard, initialLeader: cluster.initialLeader ?? first }),
+    cluster: { ...cluster, ...scanTime, shard, initialLeader: cluster.initialLeader ?? first },
     network: networkForShard(machinesOfShard(table, shard), config),
   };
 }

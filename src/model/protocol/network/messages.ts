@@ -5,7 +5,6 @@
 
 import { type Address, isReplica, type LogIndex, type ReplicaId, type Term } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
-import { withFields } from "../../../base/withFields.ts";
 import type { MessageClass, ReadPolicy } from "../config/config.ts";
 import type { ControllerMessage } from "../controller/controller.ts";
 import type { Embedding, Item, Neighbour, Version, WriteOperation } from "../item.ts";
@@ -156,7 +155,7 @@ export function withUnsearchable<const Answer extends object>(
   answer: Answer,
   unsearchableTo: Version | undefined,
 ): Answer {
-  return unsearchableTo === undefined ? answer : withFields(answer, { unsearchableTo });
+  return unsearchableTo === undefined ? answer : { ...answer, unsearchableTo };
 }
 
 /** The answer to a client. A replica that refuses a write has written nothing. */

@@ -1,5 +1,4 @@
 /** How a client merges its shards' answers. Sent searches and previews share these rules. */
-import { withFields } from "../../../base/withFields.ts";
 import { isNearer, type Neighbour } from "../item.ts";
 import type { MergedAnswer } from "./shards.ts";
 
@@ -14,7 +13,7 @@ export function mergeNeighbours<Result extends Neighbour>(
       const rank = 1 + merged.findLastIndex((entry) => !isNearer(neighbour, entry));
       // With many shards, few items get a place even for a while, so only those are copied.
       if (rank >= k) continue;
-      merged.splice(rank, 0, withFields(neighbour, { shard }));
+      merged.splice(rank, 0, { ...neighbour, shard });
       if (merged.length > k) merged.pop();
     }
   }
