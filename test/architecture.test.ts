@@ -276,7 +276,7 @@ const layers: readonly Layer[] = [
     layers: ["base", "model", "data", "host", "view"],
     packages: [...pagePackages, "comlink", "zod"],
   },
-  { path: "base", layers: [], packages: [] },
+  { path: "base", layers: [], packages: ["d3-array"] },
 
   { path: protocol, layers: ["base"], packages: [] },
   { path: "model/vector", layers: ["base", protocol], packages: [] },
@@ -598,7 +598,7 @@ describe("the table of layers", () => {
     ["host/session.ts", "node:fs"],
     ["cli/run.ts", "../view/store/slices.ts"],
     ["main.tsx", "./lab/run.ts"],
-    ["base/heap.ts", "d3-array"],
+    ["base/heap.ts", "d3"],
     ["view/layout/ring.ts", "d3-array"],
   ])("forbids %s to import %s", (file, specifier) => {
     expect(imports(file, `import "${specifier}";`)).toHaveLength(1);
