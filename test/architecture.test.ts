@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { createViewStore } from "../src/view/store/viewStore.ts";
 import { VIEW_NAMES } from "../src/view/store/views.ts";
+import { CUSTOM_MEDIA_QUERIES } from "../src/view/ui/shared/browser/breakpoints.ts";
 import {
   asyncViolations,
   customTimeoutViolations,
@@ -353,7 +354,7 @@ const layers: readonly Layer[] = [
   },
   // The phones' page uses only the view's colours and product images.
   { path: "phone", layers: ["base", "data", "phone/run", inUi("drawing/productImages")], packages: [] },
-  { path: "build", layers: [], packages: ["node:", "vite"] },
+  { path: "build", layers: [], packages: ["node:", "postcss-custom-media", "vite"] },
 
   // The view may import only the model's protocol.
   { path: "view/names", layers: ["base", protocol], packages: [] },
@@ -479,6 +480,14 @@ describe("the source", () => {
 
   it("overrules the type checker nowhere", () => {
     expectNone(sources.flatMap(({ file, text }) => escapeViolations(file, text)));
+  });
+
+  it("names only defined breakpoints, because browsers ignore a rule with any other name", () => {
+    const names = readSources("src", /\.css$/).flatMap(({ text }) =>
+      [...text.matchAll(/@media[^{]*/g)].flatMap(([query]) => query.match(/--[\w-]+/g) ?? []),
+    );
+    expect(names).toContain("--phone");
+    expect(names.filter((name) => !(name in CUSTOM_MEDIA_QUERIES))).toEqual([]);
   });
 
   it("asks for no size but those of the three windows, except in the files that are listed as debts", () => {

@@ -31,7 +31,7 @@ export const WIDE_TABLE_VIEWPORT = "(min-width: 80em)";
 /** The stage cannot spare the width for a second column, such as the side panel. */
 export const CRAMPED_VIEWPORT = `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}, (max-aspect-ratio: 3/2)`;
 
-/** The names used in style sheets. They can be combined with a comma, but not with `and` or `not`. */
+/** The names used in style sheets. Combine them with a comma, because `and` and `not` make the build repeat the rules. */
 export const CUSTOM_MEDIA_QUERIES = {
   "--phone": PHONE_VIEWPORT,
   "--narrow": NARROW_VIEWPORT,

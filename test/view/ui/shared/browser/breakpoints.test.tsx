@@ -1,11 +1,6 @@
 // Tests UI scaling and the named viewport breakpoints.
 import { afterEach, describe, expect, it } from "vitest";
-import { expandCustomMedia } from "../../../../../src/build/customMedia.ts";
-import {
-  CUSTOM_MEDIA_QUERIES,
-  PHONE_VIEWPORT,
-  SHORT_VIEWPORT,
-} from "../../../../../src/view/ui/shared/browser/breakpoints.ts";
+import { CUSTOM_MEDIA_QUERIES } from "../../../../../src/view/ui/shared/browser/breakpoints.ts";
 import { computeScaleFactors, computeScreenScale } from "../../../../../src/view/ui/shared/browser/uiScale.ts";
 
 declare const happyDOM: { setViewport(size: { width: number; height: number }): void };
@@ -49,15 +44,5 @@ describe("the breakpoints", () => {
     happyDOM.setViewport({ width, height });
     const matching = Object.entries(CUSTOM_MEDIA_QUERIES).filter(([, query]) => matchMedia(query).matches);
     expect(matching.map(([name]) => name)).toEqual(names);
-  });
-
-  it("expand by name in a comma-separated media query", () => {
-    expect(expandCustomMedia("(--phone), (--low), (pointer: coarse)", CUSTOM_MEDIA_QUERIES)).toBe(
-      `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}, (pointer: coarse)`,
-    );
-  });
-
-  it.each(["(--tablet)", "(--phone) and (--low)", "not (--large)"])("reject %s", (media) => {
-    expect(() => expandCustomMedia(media, CUSTOM_MEDIA_QUERIES)).toThrow("names no window");
   });
 });
