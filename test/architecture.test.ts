@@ -345,7 +345,11 @@ const layers: readonly Layer[] = [
     layers: ["base", "model", "data", "drill"],
     packages: ["comlink", "onnxruntime-web", "@huggingface/tokenizers"],
   },
-  { path: "cli", layers: ["base", "model", "data", "drill", "host"], packages: ["node:", "lru-cache", "string-width"] },
+  {
+    path: "cli",
+    layers: ["base", "model", "data", "drill", "host"],
+    packages: ["node:", "json-schema-to-typescript", "lru-cache", "string-width"],
+  },
   // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
   {
     path: "phone/run",

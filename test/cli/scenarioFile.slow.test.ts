@@ -1,12 +1,10 @@
 // Compiles a sample program against the package's generated `Scenario` type.
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { schemaToType } from "../../src/cli/schemaToType.ts";
-import { buildJsonSchema } from "../../src/data/scenarios/schema.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -14,7 +12,7 @@ const PROGRAM = `
 import type { ScenarioFile } from "${join(root, "src").replaceAll("\\", "/")}/data/scenarios/schema.ts";
 import type { Scenario } from "./scenario.d.ts";
 
-type Changeable<T> = { -readonly [Key in keyof T]: Changeable<T[Key]> };
+type Changeable<T> = T extends string ? T : { -readonly [Key in keyof T]: Changeable<T[Key]> };
 declare const checked: ScenarioFile;
 declare const written: Changeable<Scenario>;
 export const there: Scenario = checked;
@@ -47,9 +45,10 @@ describe("the generated Scenario type", () => {
   it("matches the schema and rejects invalid scenarios", () => {
     const folder = mkdtempSync(join(tmpdir(), "scenario-type-"));
     try {
+      const generator = ["--import=tsx", "src/cli/writeScenarioFile.ts"];
       writeFileSync(
         join(folder, "scenario.d.ts"),
-        `export type Scenario = ${schemaToType(buildJsonSchema("inline"))};`,
+        execFileSync(process.execPath, generator, { cwd: root, maxBuffer: 1 << 26 }),
       );
       writeFileSync(join(folder, "program.ts"), PROGRAM);
       const config = {
