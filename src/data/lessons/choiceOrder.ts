@@ -1,6 +1,6 @@
 /**
- * Saved lectures and follow-up runs refer to a built-in lesson by name, and to its choices by position. This file
- * translates positions that were saved while some questions listed their choices in reverse.
+ * Saved follow-up runs refer to a built-in lesson by name, and to its choices by position. This file translates
+ * positions that were saved while some questions listed their choices in reverse.
  */
 
 /** Saved beside such positions. Positions without it use the reversed order. */
@@ -23,15 +23,10 @@ export const REVERSED_QUESTIONS: ReadonlyMap<string, number> = new Map([
   ["again/leases-and-fencing 0", 2],
 ]);
 
-/** Translates the position of one choice. `question` is a key as in {@link REVERSED_QUESTIONS}. */
-export function upgradeChoice(question: string, position: number): number {
-  const count = REVERSED_QUESTIONS.get(question);
-  return count === undefined ? position : count - 1 - position;
-}
-
 /** Translates a lesson's guesses, which are listed by scene. */
 export function upgradeGuesses<Guess>(lesson: string, guesses: readonly Guess[]): (Guess | number)[] {
-  return guesses.map((guess, scene) =>
-    typeof guess === "number" ? upgradeChoice(`${lesson} ${scene}`, guess) : guess,
-  );
+  return guesses.map((guess, scene) => {
+    const count = REVERSED_QUESTIONS.get(`${lesson} ${scene}`);
+    return typeof guess === "number" && count !== undefined ? count - 1 - guess : guess;
+  });
 }

@@ -9,7 +9,6 @@ import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { followLecture } from "../lessons/followedLecture.ts";
 import {
   getRequestedLectureId,
-  getSavedLectureName,
   loadInterruptedLecture,
   restoreExercises,
   restoreLectureLesson,
@@ -54,7 +53,7 @@ async function reopenLesson(services: AppServices, { place }: SavedLecture): Pro
 async function begin(services: AppServices): Promise<void> {
   const interrupted = loadInterruptedLecture();
   const lecture = await claimLecture();
-  if (interrupted !== undefined) followLecture(services, getSavedLectureName(interrupted));
+  if (interrupted !== undefined) followLecture(services, interrupted.followedLecture ?? undefined);
   const timedLesson = interrupted && (await reopenLesson(services, interrupted));
   const clocks = {
     beganAt: interrupted?.began ?? Date.now(),

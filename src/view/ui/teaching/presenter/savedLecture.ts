@@ -2,12 +2,6 @@
 
 import * as z from "zod/mini";
 import { deepEqual } from "../../../../base/equality.ts";
-import {
-  CHOICE_ORDER,
-  REVERSED_QUESTIONS,
-  upgradeChoice,
-  upgradeGuesses,
-} from "../../../../data/lessons/choiceOrder.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../data/link/runDocument.ts";
 import { getHistoryLectureId, loadLectureText, storeLecture } from "../../../storage/lectureStorage.ts";
 import {
@@ -56,17 +50,13 @@ const savedVotes = z.object({
   isExplained: z.optional(z.boolean()),
 });
 
-type SavedVotes = z.infer<typeof savedVotes>;
-
 const savedLectureSchema = z.object({
   leftAt: z.number(),
   began: z.number(),
   course: z.nullable(z.object({ began: z.number(), minute: z.number() })),
-  /** Missing in lectures that were saved before model version 8. */
-  followedLecture: z.nullish(z.string()),
-  choiceOrder: z.optional(z.literal(CHOICE_ORDER)),
+  followedLecture: z.nullable(z.string()),
   votes: z.record(z.string(), savedVotes),
-  turns: z.optional(z.record(z.string(), exerciseSchema)),
+  turns: z.record(z.string(), exerciseSchema),
   place: z.nullable(positionSchema),
 });
 
@@ -112,36 +102,10 @@ export function serializeLecture(state: ViewState, lecture: Lecture, realNow: nu
     began: beganAt,
     course: timetableStart,
     followedLecture,
-    choiceOrder: CHOICE_ORDER,
     votes,
     turns: exercises,
     place: capturePosition(state, realNow),
   });
-}
-
-function upgradeVotes(question: string, votes: SavedVotes): SavedVotes {
-  const length = REVERSED_QUESTIONS.get(question);
-  if (length === undefined) return votes;
-  const reorderCounts = (counts: SavedVotes["first"]) =>
-    Array.from({ length }, (_, index) => counts[upgradeChoice(question, index)] ?? null);
-  const moveVote = (vote: number | null) => (vote === null ? null : upgradeChoice(question, vote));
-  const phones: SavedVotes["phones"] = {};
-  for (const [tag, [first, second]] of Object.entries(votes.phones ?? {}))
-    phones[tag] = [moveVote(first), moveVote(second)];
-  return { ...votes, first: reorderCounts(votes.first), second: votes.second && reorderCounts(votes.second), phones };
-}
-
-function upgradeChoiceOrder(lecture: SavedLecture): SavedLecture {
-  if (lecture.choiceOrder === CHOICE_ORDER) return lecture;
-  const { votes, place } = lecture;
-  return {
-    ...lecture,
-    choiceOrder: CHOICE_ORDER,
-    votes: Object.fromEntries(
-      Object.entries(votes).map(([question, questionVotes]) => [question, upgradeVotes(question, questionVotes)]),
-    ),
-    place: place && { ...place, guesses: upgradeGuesses(place.name, place.guesses) },
-  };
 }
 
 /** Returns undefined if the text is invalid, or was saved too long before `realNow` (epoch milliseconds). */
@@ -149,7 +113,7 @@ export function parseSavedLecture(text: string | undefined, realNow: number): Sa
   if (text === undefined) return undefined;
   try {
     const { success, data } = savedLectureSchema.safeParse(JSON.parse(text));
-    return success && realNow - data.leftAt < MAX_RESUME_AGE_MS ? upgradeChoiceOrder(data) : undefined;
+    return success && realNow - data.leftAt < MAX_RESUME_AGE_MS ? data : undefined;
   } catch {
     // The text is damaged, so the lecture starts from the beginning.
     return undefined;
@@ -171,13 +135,8 @@ export function restoreVotes({ votes }: SavedLecture): Readonly<Record<string, V
   return Object.fromEntries(entries);
 }
 
-/** Before model version 8, only the introduction had a timetable. */
-export function getSavedLectureName({ followedLecture, course: timetableStart }: SavedLecture): string | undefined {
-  return followedLecture === undefined && timetableStart !== null ? "introduction" : (followedLecture ?? undefined);
-}
-
 /** Returns the exercises by id. */
-export function restoreExercises({ turns = {} }: SavedLecture): Lecture["exercises"] {
+export function restoreExercises({ turns }: SavedLecture): Lecture["exercises"] {
   return Object.fromEntries(Object.entries(turns).map(([id, exercise]) => [id, { ...exercise, outcomes: {} }]));
 }
 

@@ -111,24 +111,6 @@ function loadLesson(name: string): LoadedLesson {
   return scenario;
 }
 
-it("keeps guesses and votes with their choices in a lecture that was saved with the reversed order", () => {
-  // Three hands and one phone said "no" to the first question, which was option 1.
-  const votes = {
-    "leases-and-fencing 1": { first: [3], second: [2, 9], phones: { a: [0, null] } },
-    "leases-and-fencing 3": { first: [1, 2, 3] },
-  };
-  const guesses = [null, 0, null, 2];
-  const place = { name: "leases-and-fencing", seed: 1, text: null, at: 3, step: "answered", guesses, began: 0 };
-  const saved = parseSavedLecture(JSON.stringify({ leftAt: 0, began: 0, course: null, votes, place }), 0);
-  expect(loadLesson(place.name).lesson.scenes[1]?.ask).toMatchObject({ choices: [{ say: "yes" }, { say: "no" }] });
-  expect(saved?.place?.guesses).toEqual([null, 1, null, 2]);
-  expect(saved && restoreVotes(saved)).toEqual({
-    "leases-and-fencing 1": { first: [undefined, 3], second: [9, 2], phones: { a: [1, null] } },
-    "leases-and-fencing 3": { first: [1, 2, 3] },
-  });
-  expect(parseSavedLecture(JSON.stringify(saved), 0)).toEqual(saved);
-});
-
 it.each([...REVERSED_QUESTIONS])("the reversed question %s has %i choices", (key, count) => {
   const [name = "", scene] = key.split(" ");
   expect(loadLesson(name).lesson.scenes[Number(scene)]?.ask).toHaveProperty("choices.length", count);

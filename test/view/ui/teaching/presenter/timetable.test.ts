@@ -7,11 +7,7 @@ import { createLessonProgress } from "../../../../../src/view/store/lessons/less
 import { createViewStore, type ViewState } from "../../../../../src/view/store/viewStore.ts";
 import { parseUrlQuery } from "../../../../../src/view/ui/shell/share/urlQuery.ts";
 import { getNextLessonName } from "../../../../../src/view/ui/teaching/lessons/lessonNavigation.ts";
-import {
-  getSavedLectureName,
-  parseSavedLecture,
-  serializeLecture,
-} from "../../../../../src/view/ui/teaching/presenter/savedLecture.ts";
+import { parseSavedLecture, serializeLecture } from "../../../../../src/view/ui/teaching/presenter/savedLecture.ts";
 import { getLectureTiming, startLectureClocks } from "../../../../../src/view/ui/teaching/presenter/timetable.ts";
 import { lessonNamed } from "../../../../support/lessonStops.ts";
 
@@ -92,15 +88,10 @@ it("keeps one clock across lesson files that state their minutes in a lecture", 
   });
 });
 
-it("saves the followed lecture, and resumes an earlier release's timetable as the introduction", () => {
+it("saves the followed lecture", () => {
   const timed = { ...lecture, timetableStart: { began: 0, minute: 0 } };
-  const released = '{"leftAt":0,"began":0,"course":{"began":0,"minute":0},"votes":{},"place":null}';
-  const texts = [serializeLecture(follow("raft"), timed, 0), serializeLecture(follow(), timed, 0), released];
-  expect(texts.flatMap((text) => parseSavedLecture(text, 0) ?? []).map(getSavedLectureName)).toEqual([
-    "raft",
-    undefined,
-    "introduction",
-  ]);
+  const texts = [serializeLecture(follow("raft"), timed, 0), serializeLecture(follow(), timed, 0)];
+  expect(texts.map((text) => parseSavedLecture(text, 0)?.followedLecture)).toEqual(["raft", null]);
 });
 
 it.each([
