@@ -1,7 +1,4 @@
-/**
- * Stores custom lessons in localStorage. The IndexedDB schema holds only runs, so that older app versions can still
- * open it.
- */
+/** Stores custom lessons in localStorage. */
 import { isStorageFull, tryLocalStorage } from "./safeLocalStorage.ts";
 
 const PREFIX = "replicascope-lesson-";
