@@ -41,7 +41,7 @@ const dataFolders: Readonly<Record<string, readonly string[]>> = {
   projection: [],
   texts: ["embeddings", "datasets"],
   readers: ["formats", "embeddings", "texts"],
-  importing: ["embeddings", "datasets", "texts", "readers"],
+  importing: ["formats", "embeddings", "datasets", "texts", "readers"],
   databases: ["formats"],
   comparison: ["formats"],
   classroom: ["datasets"],
@@ -63,7 +63,7 @@ const dataFolders: Readonly<Record<string, readonly string[]>> = {
 };
 
 const dataPackages: Readonly<Record<string, readonly string[]>> = {
-  formats: ["d3-dsv"],
+  formats: ["d3-dsv", "@exodus/bytes"],
   projection: ["umap-js"],
   readers: [
     "@exodus/bytes",

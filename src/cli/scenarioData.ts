@@ -6,6 +6,7 @@ import { readImportFile } from "../data/importing/importFile.ts";
 import { pickParseOptions, restoreParseOptions } from "../data/importing/parseOptions.ts";
 import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/importing/savedVectors.ts";
 import { CHROMA_ADVICE } from "../data/readers/unsupportedFormats.ts";
+import type { ReadProblem } from "../data/readers/vectorTable.ts";
 import {
   describeFileMismatch,
   describeParsingChange,
@@ -26,6 +27,12 @@ interface ScenarioData {
 }
 
 const EMBEDDER_ADVICE = '"embedder": "minilm" or "lexical" to workload.dataset.';
+const ENCODING_ADVICE = 'for a CSV file from Excel, add "encoding": "windows-1252" to workload.dataset.';
+
+function describeProblem({ message, wantsEncoding, hasTexts }: ReadProblem): string {
+  if (wantsEncoding) return `${message} Name its encoding: ${ENCODING_ADVICE}`;
+  return hasTexts ? `${message} To embed the file's texts, add ${EMBEDDER_ADVICE}` : message;
+}
 
 /** Looks for the wanted vectors under the name that "Save with vectors" gives them. */
 function findSavedCopy(required: RequiredDataset, folders: readonly string[]): ScenarioData | undefined {
@@ -53,10 +60,7 @@ async function readVectorData(required: RequiredDataset, path: string, bytes: Ui
     ...pickParseOptions(required),
     expectedDigest: required.digest,
   });
-  if (!readResult.ok) {
-    const { message, hasTexts } = readResult.problem;
-    throw new InputError(hasTexts ? `${message} To embed the file's texts, add ${EMBEDDER_ADVICE}` : message);
-  }
+  if (!readResult.ok) throw new InputError(describeProblem(readResult.problem));
   const { table, columnSummary, notes = [], doubt } = readResult;
   checkMatch(required, table.data);
   const { queryEmbedder } = required;
@@ -98,7 +102,7 @@ async function readNamedFile(required: RequiredDataset, path: string): Promise<S
   if (typeof bytes === "string") throw new InputError(bytes);
   if (required.embedder === undefined) return readVectorData(required, path, bytes);
   const readResult = await readImportFile(path, bytes, restoreParseOptions(required));
-  if (!readResult.ok) throw new InputError(readResult.problem.message);
+  if (!readResult.ok) throw new InputError(describeProblem(readResult.problem));
   const table =
     "textFile" in readResult ? await embedOnce(required, readResult.textFile, required.embedder) : readResult.table;
   return { table, warnings: [] };

@@ -64,10 +64,7 @@ function suggestOptions({ message, columns, samples = [], canLeaveOut = false, h
 
 function describeProblem(problem: ReadProblem): string {
   const { message, wantsEncoding, unknownTextColumn, columns = [] } = problem;
-  if (wantsEncoding) {
-    const withFlag = message.replace(/choose (?:its|the) encoding|Use a name/, "$& with --encoding");
-    return withFlag === message ? `${message} Choose another encoding with --encoding.` : withFlag;
-  }
+  if (wantsEncoding) return `${message} Name its encoding: for a CSV file from Excel, add --encoding windows-1252.`;
   if (unknownTextColumn === undefined) return `${message}${suggestOptions(problem)}`;
   if (unknownTextColumn.includes(",")) return `${message} Join several columns with "+", not with a comma.`;
   return `${message}${suggestWord(unknownTextColumn, columns).replace(/^\./, "")}`;

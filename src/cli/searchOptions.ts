@@ -55,7 +55,11 @@ export const SEARCH_OPTIONS = {
     default: "detected",
   },
   separator: { value: "C", description: 'column separator: one character, "tab" or "space"', default: "detected" },
-  encoding: { value: "NAME", description: "text encoding, such as windows-1252", default: "UTF-8" },
+  encoding: {
+    value: "NAME",
+    description: "encoding of both files, such as windows-1252 or macintosh; a byte order mark overrules it",
+    default: "UTF-8",
+  },
   sample: {
     value: "first:N|every:N",
     description: "read only the first N rows, or every Nth row",

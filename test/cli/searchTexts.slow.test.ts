@@ -139,7 +139,7 @@ describe("search without the model", () => {
     ["faq.csv --query stop hackers", /"hackers"\. Put quotes/],
     ["none.csv --query tea", /^none.csv cannot be read: there is no such file\n$/],
     ["faq.csv --query tea --embedder meaning", /minilm \(searches by meaning\) or lexical \(matches words\)/],
-    ["ansi.csv --query tea", /text: choose its encoding with --encoding, such as windows-1252\.\n$/],
+    ["ansi.csv --query tea", /^ansi.csv: The file is not UTF-8 text\. .* add --encoding windows-1252\.\n$/],
     ["faq.csv --query tea --query-file queries.txt", /not both/],
     ["faq.csv --query tea --embedder lexical --vector-columns 2", /only one of them/],
     ["small.jsonl --query tea", /have 3 numbers, so they are not from all-MiniLM-L6-v2.*--embedder/],

@@ -35,7 +35,6 @@ import model12 from "./model-12.json";
 import ownVectors from "./own-vectors.json";
 import renewed from "./renewed.json";
 import { contentOf } from "./storedRuns.ts";
-import windows1252 from "./windows-1252.json";
 
 function runAt(inputs: RunInputs, to: SeekDestination): Run {
   return replay(inputs, datasetByName(inputs.config.workload.dataset), to);
@@ -150,29 +149,6 @@ it.each(ownVectors)("a model 5 run whose vector file needs legacy parsing: $has"
   const inputs = scenarioToInputs(scenario.value);
   if (!inputs.ok) throw new Error(inputs.problem);
   expect(runAt({ ...inputs.value }, seconds(1)).hash()).toBe(run.runHash);
-});
-
-describe("a Windows-1252 vector file", () => {
-  const bytes = Buffer.from(windows1252.bytes, "latin1");
-
-  it("has the same digest on every platform", async () => {
-    const read = await readDataFile("prices.csv", bytes, { encoding: "windows-1252" });
-    const texts = ["€ 5 for a café", "It’s “new”", "tea – green…", "cake"];
-    expect(read).toMatchObject({ table: { texts, data: { digest: "49039761562634a6" } } });
-  });
-
-  it.each(windows1252.runs)("keeps the hash of a run from Node.js $node", async ({ link, file, runHash }) => {
-    const { dataset } = JSON.parse(file).workload;
-    const read = await readDataFile("prices.csv", bytes, {
-      encoding: dataset.encoding,
-      expectedDigest: dataset.digest,
-    });
-    if (!read.ok) throw new Error(read.problem.message);
-    expect(read.table.data).toEqual(dataset);
-    registerLoadedTable(read.table);
-    expect(hashOf(contentOf(readLink(link)))).toBe(runHash);
-    expect(runScenario(compileTestScenario(JSON.parse(file))).report.runHash).toBe(runHash);
-  });
 });
 
 it("a run saved in browser storage", async () => {

@@ -8,13 +8,8 @@ import { baseName, type DataFileOptions, type DataFileResult } from "./fileReadi
 import { pickParseOptions } from "./parseOptions.ts";
 import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
 
-/** The ways in which earlier releases read a file, newest first. */
-function listLegacyRules({ encoding }: VectorReadOptions): readonly VectorReadOptions[] {
-  const models = ([6, 5, 4, 3] as const).map((model) => ({ model }));
-  return encoding === undefined
-    ? models
-    : [{ isLatin1: true }, ...models.flatMap((rules) => [rules, { ...rules, isLatin1: true }])];
-}
+/** The model versions whose rules for columns differ from today's, newest first. */
+const LEGACY_MODELS = [6, 5, 4, 3] as const;
 
 /** Reads a vector file. If the result does not match `expectedDigest` by a saved run, tries the legacy rules. */
 export async function readDataFile(
@@ -27,8 +22,8 @@ export async function readDataFile(
   if (expectedDigest === undefined || (currentResult.ok && currentResult.table.data.digest === expectedDigest))
     return currentResult;
   let result = currentResult;
-  for (const rules of listLegacyRules(parseOptions)) {
-    const legacyResult = await readTable(name, bytes, { ...parseOptions, ...rules });
+  for (const model of LEGACY_MODELS) {
+    const legacyResult = await readTable(name, bytes, { ...parseOptions, model });
     if (legacyResult.ok && legacyResult.table.data.digest === expectedDigest) return legacyResult;
     if (legacyResult.ok && !result.ok) result = legacyResult;
   }

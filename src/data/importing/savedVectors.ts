@@ -6,6 +6,8 @@ import { type EmbedderName, findTextEmbedder } from "../../model/protocol/datase
 import { digestOfBytes, digestOfTable } from "../datasets/digests.ts";
 import type { LoadedTable } from "../datasets/loadedDatasets.ts";
 import { tryNormalize } from "../embeddings/embedding.ts";
+import { peekText } from "../formats/textDecoder.ts";
+import { toUtf8 } from "../readers/encoding.ts";
 import { MAX_DIMENSION, MAX_ROWS, rowsThatFit } from "../readers/vectorTable.ts";
 import { EMBEDDERS, findEmbedderDimension } from "../texts/textEmbedder.ts";
 import { baseName, type DataFileResult } from "./fileReading.ts";
@@ -48,7 +50,7 @@ export function saveWithVectors({ data, ids, texts, vectors }: LoadedTable): { n
 }
 
 export function isSavedVectorFile(bytes: Uint8Array): boolean {
-  return SIGNATURE.test(new TextDecoder().decode(bytes.subarray(0, SIGNATURE_BYTES)));
+  return SIGNATURE.test(peekText(bytes.subarray(0, SIGNATURE_BYTES)));
 }
 
 interface SavedRow {
@@ -114,7 +116,8 @@ export function readSavedVectors(
   bytes: Uint8Array,
   onProgress?: (progress: number) => void,
 ): DataFileResult {
-  const rows = parseRows(bytes, onProgress);
+  const decoded = toUtf8(bytes);
+  const rows = decoded.ok ? parseRows(decoded.text, onProgress) : "The file is not UTF-8 text";
   if (typeof rows === "string")
     return { ok: false, problem: { message: `${rows}: save the file with vectors again.` } };
   const dimension = rows[0]?.vector.length ?? 0;

@@ -1,5 +1,4 @@
 /** Byte-level helpers for the file readers: text decoding, signatures, whitespace and escapes. */
-import { rejectFile } from "./vectorTable.ts";
 
 /** A range of bytes: `end` is the first byte after it. */
 export interface Span {
@@ -21,10 +20,15 @@ export const strictUtf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreB
 
 const latin = new TextDecoder("latin1");
 
-/** The text of the bytes, or of a span of them; undefined if its bytes are not valid UTF-8. */
+/** The text of the bytes, or of a span of them. Throws unless they are valid UTF-8. */
+export function decodeUtf8(bytes: Uint8Array, span?: Span): string {
+  return strictUtf8Decoder.decode(bytes.subarray(span?.start, span?.end));
+}
+
+/** Like {@link decodeUtf8}, but returns undefined for invalid bytes. */
 export function tryDecodeUtf8(bytes: Uint8Array, span?: Span): string | undefined {
   try {
-    return strictUtf8Decoder.decode(bytes.subarray(span?.start, span?.end));
+    return decodeUtf8(bytes, span);
   } catch {
     return undefined;
   }
@@ -43,16 +47,6 @@ export function binaryStringToBytes(text: string): Uint8Array {
 /** True if the bytes from `offset` on match `signature`, which has one character for each byte. */
 export function hasSignature(bytes: Uint8Array, signature: string, offset = 0): boolean {
   return [...signature].every((character, step) => bytes[offset + step] === character.charCodeAt(0));
-}
-
-/** Refuses a text that is not valid UTF-8, and asks for its encoding. `location` names the row. */
-export function rejectEncoding(location: string, { start }: Span): never {
-  rejectFile(
-    `${location}, which begins at byte ${start}, is not UTF-8 text: choose its encoding, such as windows-1252.`,
-    {
-      wantsEncoding: true,
-    },
-  );
 }
 
 /** Position of the first byte of text: 3 after a UTF-8 byte order mark, else 0. */

@@ -1,5 +1,4 @@
 /** Turns a FAQ in Markdown or plain text into a sheet in which each question stays with its answer. */
-import { textStart, tryDecodeUtf8 } from "./bytes.ts";
 import { formatColumnNames, quoteCell } from "./cellParsing.ts";
 import { type DocumentLine, findQuestionRule, joinWrappedLines, type Section, splitSections } from "./documentLines.ts";
 import { MARKDOWN_EXTENSION } from "./fileExtension.ts";
@@ -37,15 +36,11 @@ function toRows(sections: readonly Section[]): readonly (readonly string[])[] {
   return sections.filter(isItem).map(({ lines }) => [lines.join("\n")]);
 }
 
-/** Undefined for a list, and for invalid UTF-8, which the reader of lists reports with its line. */
+/** Undefined for a list. */
 export async function readDocumentSheet(bytes: Uint8Array, extension: string): Promise<Sheet | undefined> {
   const isTooLarge = bytes.length > MAX_DOCUMENT_BYTES;
-  const text = (
-    isTooLarge
-      ? new TextDecoder().decode(bytes.subarray(0, SNIFF_CHARACTERS))
-      : tryDecodeUtf8(bytes.subarray(textStart(bytes)))
-  )?.replace(/\r{1,2}\n|\r/g, "\n");
-  if (text === undefined) return undefined;
+  const content = isTooLarge ? bytes.subarray(0, SNIFF_CHARACTERS) : bytes;
+  const text = new TextDecoder().decode(content).replace(/\r{1,2}\n|\r/g, "\n");
   const beginning = text.slice(0, SNIFF_CHARACTERS);
   // Markdown that was saved as ".txt" shows itself by headings such as "## Delivery".
   const isMarkdown = MARKDOWN_EXTENSION.test(extension) || (beginning.match(/^#{2,6} \S/gm)?.length ?? 0) > 1;

@@ -4,7 +4,7 @@ import { removeControlCharacters } from "../formats/controlCharacters.ts";
 import { arrowSheet } from "./arrow.ts";
 import { readBin, readVecs } from "./benchmarkFormats.ts";
 import { decodeLatin1, hasSignature, textStart } from "./bytes.ts";
-import { asUtf8, isBinary } from "./encoding.ts";
+import { isBinary, toUtf8 } from "./encoding.ts";
 import { fileExtension, MARKDOWN_EXTENSION } from "./fileExtension.ts";
 import { GZIP_SIGNATURE, unpackGzip } from "./gzip.ts";
 import { readNpy } from "./npy.ts";
@@ -15,6 +15,7 @@ import { readSqlDumpSheets } from "./sqlDump.ts";
 import { CHROMA_ADVICE, detectUnsupportedFormat } from "./unsupportedFormats.ts";
 import {
   firstErrorLine,
+  type ReadProblem,
   type ReadResult,
   type ReadTable,
   rejectFile,
@@ -87,6 +88,7 @@ export function readBeginning(text: Uint8Array): string {
 }
 
 const EXPORT_ADVICE = "export it as CSV, JSON, an SQL dump, NumPy, Parquet, Arrow, .fvecs or .fbin";
+const BINARY_PROBLEM = `The file is binary, in a format that cannot be read: ${EXPORT_ADVICE}. If it is text, save it as UTF-8.`;
 
 function adviseOnFormat(format: string): string {
   if (format.includes("RTF")) return "save it as plain text.";
@@ -98,6 +100,11 @@ function adviseOnFormat(format: string): string {
 function mayBeProse(format: string, extension: string): boolean {
   if (MARKDOWN_EXTENSION.test(extension)) return /YAML|web page|Markdown/.test(format);
   return format === "YAML" && extension === "txt";
+}
+
+/** A dump of MySQL holds binary values as they are. Any other file that is not text is refused with `problem`. */
+function readDumpWithBytes(bytes: Uint8Array, problem: ReadProblem): Sheets {
+  return readSqlDumpSheets(bytes) ?? rejectFile(problem.message, problem);
 }
 
 async function read<Result>(
@@ -118,12 +125,14 @@ async function read<Result>(
     rejectFile(`The file is ${foreign}, which cannot be read: ${adviseOnFormat(foreign)}`);
   const [, readerBySignature] = READERS_BY_SIGNATURE.find(([signature]) => hasSignature(bytes, signature)) ?? [];
   if (readerBySignature !== undefined) return readerBySignature(bytes, choices, content);
-  if (!isBinary(bytes, choices))
-    return content.readSheets(await content.findSheets(asUtf8(bytes, choices), extension, choices), choices);
-  if (readerByExtension !== undefined) return readerByExtension(bytes, choices, content);
-  // The texts in a dump of MySQL may be bytes.
-  const sheets =
-    readSqlDumpSheets(bytes) ?? rejectFile(`The file is binary, in a format that cannot be read: ${EXPORT_ADVICE}.`);
+  if (isBinary(bytes, choices.encoding, content.kind)) {
+    if (readerByExtension !== undefined) return readerByExtension(bytes, choices, content);
+    return content.readSheets(readDumpWithBytes(bytes, { message: BINARY_PROBLEM }), choices);
+  }
+  const decoded = toUtf8(bytes, choices.encoding);
+  const sheets = decoded.ok
+    ? await content.findSheets(decoded.text, extension, choices)
+    : readDumpWithBytes(bytes, decoded.problem);
   return content.readSheets(sheets, choices);
 }
 

@@ -2,7 +2,7 @@
  * Parses JSON and JSON Lines lazily, so that a large file is never materialised at once. Objects become Maps in file
  * order. Numbers that might not round-trip stay strings, so that ids keep every digit.
  */
-import { BACKSLASH, LINE_FEED, rejectEncoding, type Span, skipSpace, textStart, tryDecodeUtf8 } from "./bytes.ts";
+import { BACKSLASH, decodeUtf8, LINE_FEED, type Span, skipSpace, textStart } from "./bytes.ts";
 import { quoteCell } from "./cellParsing.ts";
 import { scanRecords } from "./delimitedRecords.ts";
 import { formatRowLocation, rejectFile, VectorFileError } from "./vectorTable.ts";
@@ -110,8 +110,7 @@ function parsePiece(
   function string(): string {
     const end = bytes[offset] === QUOTE ? stringEnd(bytes, offset) : fault();
     if (end > bytes.length) fault(bytes.length);
-    const innerSpan = { start: offset + 1, end: end - 1 };
-    const text = tryDecodeUtf8(bytes, innerSpan) ?? rejectEncoding("A text", innerSpan);
+    const text = decodeUtf8(bytes, { start: offset + 1, end: end - 1 });
     const value = text.includes("\\") ? tryNativeParse(`"${text}"`) : text;
     return typeof value === "string" ? consumeUntil(end, value) : fault();
   }
@@ -127,7 +126,7 @@ function parsePiece(
   function numbers(): unknown {
     if (!/[-\d]/.test(String.fromCharCode(bytes[skipSpace(bytes, offset + 1)] ?? 0))) return undefined;
     const end = bytes.indexOf(CLOSE_LIST, offset) + 1;
-    const text = tryDecodeUtf8(bytes, { start: offset, end }) ?? "";
+    const text = decodeUtf8(bytes, { start: offset, end });
     const list = text.includes('"') ? undefined : tryNativeParse(text);
     if (!Array.isArray(list) || list.some((value) => Math.abs(value) > Number.MAX_SAFE_INTEGER)) return undefined;
     return /^\[\s*\d+\.0+\s*,/.test(text) && list.every(Number.isInteger) ? undefined : consumeUntil(end, list);

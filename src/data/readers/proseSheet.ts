@@ -1,5 +1,5 @@
 /** Turns a text file into a sheet of texts: a delimited table if there is evidence for one, or else one item a line. */
-import { LINE_FEED, rejectEncoding, type TextLine, textStart, tryDecodeUtf8 } from "./bytes.ts";
+import { decodeUtf8, LINE_FEED, type TextLine, textStart } from "./bytes.ts";
 import { formatColumnNames, quoteCell } from "./cellParsing.ts";
 import {
   type CsvDialect,
@@ -54,15 +54,13 @@ function isBorder(bytes: Uint8Array, record: TextLine, { separator }: CsvDialect
   return separator === "|" && isConsoleDecoration(bytes, record);
 }
 
-/** Tolerates wrong quotes and encodings, which are reported when the rows are read. */
+/** Tolerates wrong quotes, which are reported when the rows are read. */
 function tryDialect(bytes: Uint8Array, from: TextLine, style: CsvDialect): Trial {
-  const [split, decoder] = [createCellSplitter(style), new TextDecoder()];
+  const split = createCellSplitter(style);
   const rows: (readonly string[])[] = [];
   const isValid = visitRecords(
     scanFilledRecords(bytes, style, from),
-    (record) =>
-      !isBorder(bytes, record, style) &&
-      rows.push(split(decoder.decode(bytes.subarray(record.start, record.end)))) > SAMPLE_ROWS,
+    (record) => !isBorder(bytes, record, style) && rows.push(split(decodeUtf8(bytes, record))) > SAMPLE_ROWS,
   );
   if (isValid || rows.length > 2) return { style, rows, ...detectProseLayout(rows) };
   // Too few rows precede the wrong quote to show the layout.
@@ -157,8 +155,8 @@ function feedRows(
     rowsToSkip -= 1;
     if (rowsToSkip < 0 && emptyLines > 0) skipLines?.(record.line - emptyLines, emptyLines);
     if (rowsToSkip < 0 && table.skipsNextRow()) continue;
-    const text = tryDecodeUtf8(bytes, record) ?? rejectEncoding(`Line ${record.line}`, record);
     if (rowsToSkip >= 0) continue;
+    const text = decodeUtf8(bytes, record);
     const [cells, location] = [split(text), formatRowLocation(table.rows + 1, record.line)];
     if (countFilled(cells.slice(width)) > 0) {
       const advice = `Put a text that contains ${quoteCell(style.separator)} into double quotes.`;

@@ -4,7 +4,6 @@ import {
   decodeLatin1,
   hasSignature,
   LINE_FEED,
-  rejectEncoding,
   skipSpace,
   textStart,
   tryDecodeUtf8,
@@ -45,6 +44,11 @@ function skipComments(bytes: Uint8Array, offset: number): number {
   }
 }
 
+/** A dump may hold binary values, so it is read even if it is not valid UTF-8 as a whole. */
+function rejectEncoding(): never {
+  rejectFile("The file is not UTF-8 text.", { wantsEncoding: true });
+}
+
 function copiedCell(cell: string): unknown {
   if (cell === "\\N") return null;
   return cell.includes("\\") ? tryDecodeUtf8(unescapeBytes(new TextEncoder().encode(cell))) : cell;
@@ -55,7 +59,7 @@ function readCopy(bytes: Uint8Array, offset: number, add: AddRow): number {
   while (bytes[offset] !== BACKSLASH || bytes[offset + 1] !== POINT) {
     const row = { start: offset, end: bytes.indexOf(LINE_FEED, offset) };
     if (row.end < 0) rejectFile(`The file ends at byte ${bytes.length}, within the rows of COPY: it is truncated.`);
-    const text = () => (tryDecodeUtf8(bytes, row) ?? rejectEncoding("A row", row)).replace(/\r$/, "");
+    const text = () => (tryDecodeUtf8(bytes, row) ?? rejectEncoding()).replace(/\r$/, "");
     if (row.end > offset + 1) add(() => text().split("\t").map(copiedCell));
     offset = row.end + 1;
   }
@@ -95,7 +99,7 @@ function insertedCell(bytes: Uint8Array, start: number, end: number, isMysql: bo
   const quotedBytes = value.subarray(quote + 1, textEnd(value, quote, isMysql));
   const unescaped = isMysql || literalPrefix === "E" ? unescapeBytes(quotedBytes, isMysql) : quotedBytes;
   const text = literalPrefix === "_binary" ? undefined : tryDecodeUtf8(unescaped);
-  if (text === undefined) return isMysql ? unescaped : rejectEncoding("A text", { start, end });
+  if (text === undefined) return isMysql ? unescaped : rejectEncoding();
   // Only a quotation mark without a backslash before it is written twice.
   const isDoubled = quotedBytes[quotedBytes.indexOf(QUOTE) - 1] !== BACKSLASH || unescaped === quotedBytes;
   return /^x$/i.test(literalPrefix) ? `0x${text}` : isDoubled ? text.replaceAll("''", "'") : text;

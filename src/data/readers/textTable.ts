@@ -2,7 +2,7 @@
  * Reader of text tables: CSV, TSV, exports of spreadsheets and databases, R, NumPy, word2vec and GloVe. The first lines
  * decide about the layout. The file is read record by record, so that a large one never becomes one string.
  */
-import { decodeLatin1, isSpace, LINE_FEED, rejectEncoding, type TextLine, tryDecodeUtf8 } from "./bytes.ts";
+import { decodeLatin1, decodeUtf8, isSpace, LINE_FEED, type TextLine } from "./bytes.ts";
 import { parseCellNumber, quoteCell } from "./cellParsing.ts";
 import { type CellKind, columnKind } from "./cellValues.ts";
 import {
@@ -120,8 +120,7 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
       }
     }
   }
-  const cellsOf = (record: TextLine, precedingRows: number) =>
-    split(tryDecodeUtf8(bytes, record) ?? rejectEncoding(formatRowLocation(precedingRows + 1, record.line), record));
+  const cellsOf = (record: TextLine) => split(decodeUtf8(bytes, record));
 
   const firstRecords = [...records(SAMPLE_ROWS + 1)];
   const rawRows = firstRecords.map(cellsOf);
@@ -170,7 +169,7 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
       // A line with `#` may be a comment, so it must not be counted as a row of the sample before it is parsed.
       const isMarked = bytes[record.start] === NUMBER_SIGN;
       if (rowsToSkip >= 0 || (!isMarked && table.skipsNextRow())) continue;
-      const rawCells = cellsOf(record, table.rows);
+      const rawCells = cellsOf(record);
       const cells = fitToWidth(rawCells, record.start);
       if (cells === undefined && rawCells[0]?.startsWith("#")) comments += 1;
       else if (isMarked && table.skipsNextRow()) continue;

@@ -71,8 +71,6 @@ export interface VectorReadOptions extends ParseOptions {
   readonly dimension?: number | undefined;
   /** Read by the rules of this earlier model version, to open a run saved with it. 3 also covers versions 1 and 2. */
   readonly model?: 3 | 4 | 5 | 6 | undefined;
-  /** Read windows-1252 as Latin-1, as releases before 0.9.0 did on some versions of Node, to open a run saved there. */
-  readonly isLatin1?: boolean | undefined;
   /** Function that is called with the share of the file that has been read, from 0 to 1. */
   readonly onProgress?: ((progress: number) => void) | undefined;
 }

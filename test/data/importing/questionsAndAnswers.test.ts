@@ -24,7 +24,7 @@ describe.each(Object.entries(FAQ_FILES))("%s", (name, text) => {
     for (const bytes of [content, `\ufeff${content}`, utf16, Buffer.from(utf16).swap16()])
       expect(await readTexts(name, bytes)).toEqual(ITEMS);
     const windows = Buffer.from(content.replace("€", "\x80"), "latin1");
-    await expect(read(name, windows)).rejects.toThrow(/encoding/);
+    await expect(read(name, windows)).rejects.toThrow("The file is not UTF-8 text.");
     expect(await readTexts(name, windows, { encoding: "windows-1252" })).toEqual(ITEMS);
   });
 

@@ -371,9 +371,7 @@ describe("files with a misleading extension", () => {
 
   it("rejects invalid UTF-8", async () => {
     const bytes = joined(textFile("", "id,x,y\na,1,2\n").bytes, new Uint8Array([0xe9, 0x2c, 0x31, 0x2c, 0x32, 0x0a]));
-    expect(await problemOf({ name: "a.csv", bytes })).toBe(
-      "Row 3, which begins at byte 13, is not UTF-8 text: choose its encoding, such as windows-1252.",
-    );
+    expect(await problemOf({ name: "a.csv", bytes })).toBe("The file is not UTF-8 text.");
     expect(await problemOf({ name: "a.jsonl", bytes: new Uint8Array([0x22, 0xc3, 0x28, 0x22]) })).toMatch(/not UTF-8/);
     expect(await problemOf({ name: "a.txt", bytes: new Uint8Array([0xc3, 0x28, 0x20, 0x31]) })).toMatch(/not UTF-8/);
   });

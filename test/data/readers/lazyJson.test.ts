@@ -1,4 +1,5 @@
 // Compares the lazy parser with JSON.parse, and checks the positions in its errors.
+import { isUtf8 } from "node:buffer";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseJson } from "../../../src/data/readers/lazyJson.ts";
@@ -123,10 +124,12 @@ it("reports where a truncated line ends, and blames the end of the file only for
       ]);
       const start = parts.slice(0, cut).flat().length;
       const read = await readVectors("a.jsonl", Uint8Array.from(parts.flat()));
+      const truncation = `Row ${cut + 1}, which begins at byte ${start}, ${
+        isLast ? "ends in the middle: the file is truncated" : `is not complete JSON: it ends at byte ${start + end}`
+      }.`;
+      const isCutBetweenCharacters = isUtf8(line.subarray(0, end));
       expect(read.ok ? "read" : read.problem.message).toBe(
-        `Row ${cut + 1}, which begins at byte ${start}, ${
-          isLast ? "ends in the middle: the file is truncated" : `is not complete JSON: it ends at byte ${start + end}`
-        }.`,
+        isCutBetweenCharacters ? truncation : "The file is not UTF-8 text.",
       );
     }),
     { numRuns: caseCount(500, 100) },

@@ -225,8 +225,8 @@ describe("encodings", () => {
   });
 
   it("are asked for where the file does not tell", async () => {
-    expect(await read(utf16(true, false))).toMatch(/UTF-16 without a byte order mark: choose the encoding/);
-    expect(await read(latin)).toMatch(/^Row 1, which begins at byte 0, is not UTF-8 text/);
+    expect(await read(latin)).toBe("The file is not UTF-8 text.");
+    expect(await read(latin, { encoding: "shift_jis" })).toBe("The file is not SHIFT_JIS text.");
     expect(await read(latin, { encoding: "nonsense" })).toMatch(/^Unknown encoding "nonsense"/);
   });
 });

@@ -27,7 +27,7 @@ describe("the text of a scenario file", () => {
       Uint8Array.from('{"title": "Zürich"}', (each) => each.charCodeAt(0)),
       /^the file is not UTF-8 text/,
     ],
-    ["UTF-16 without a mark", utf16('{"title": "x"}', true), /^the file seems to be UTF-16 text without/],
+    ["UTF-16 without a mark", utf16('{"title": "x"}', true), /^the file is not UTF-8 text\. Save it as UTF-8$/],
     ["half a unit of UTF-16", new Uint8Array([0xff, 0xfe, 0x7b]), /^the file is not UTF-16LE text/],
   ])("is refused with its encoding as the cause: %s", (_, bytes, problem) => {
     expect(decodeTextFile(bytes)).toMatchObject({ ok: false, problem: expect.stringMatching(problem) });

@@ -7,6 +7,7 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { InputField } from "../../shared/controls/InputField.tsx";
 import { SelectField } from "../../shared/controls/SelectField.tsx";
+import { ENCODINGS } from "./encodings.ts";
 
 const MAX_LISTED_COLUMNS = 12;
 
@@ -24,16 +25,7 @@ const CONTENTS = [
   { value: "vectors", label: "read them from the file" },
   { value: "texts", label: "embed the file’s texts" },
 ] as const;
-const ENCODINGS = [
-  { value: "", label: "UTF-8, or by byte order mark" },
-  { value: "windows-1252", label: "Western European (Windows-1252)" },
-  { value: "windows-1250", label: "Central European (Windows-1250)" },
-  { value: "windows-1251", label: "Cyrillic (Windows-1251)" },
-  { value: "shift_jis", label: "Japanese (Shift JIS)" },
-  { value: "gb18030", label: "Chinese (GB 18030)" },
-  { value: "euc-kr", label: "Korean (EUC-KR)" },
-  { value: "utf-16le", label: "UTF-16 without byte order mark" },
-];
+const ENCODING_CHOICES = [{ value: "", label: "UTF-8, or by byte order mark" }, ...ENCODINGS];
 
 /** Replaces command-line option names in an error message with this form's field labels. */
 function replaceCliOptions(message: string): string {
@@ -47,7 +39,6 @@ interface ColumnFormProps {
   /** The error that opened the form, or undefined if the user opened it. */
   readonly problem: string | undefined;
   readonly file: string;
-  /** Names of the file's columns; empty if the problem is the file's encoding. */
   readonly columns: readonly string[];
   readonly parseOptions: DataFileOptions;
   readonly backLabel: string;
@@ -66,10 +57,9 @@ export function ColumnForm({ problem, file, columns, parseOptions, backLabel, on
   useEffect(() => field.current?.focus(), []);
   const [ids, setIds] = useState(parseOptions.idColumn ?? "");
   const [separator, setSeparator] = useState(parseOptions.separator ?? "");
-  const showsEncodingField = problem !== undefined && columns.length === 0;
-  const [encoding, setEncoding] = useState(parseOptions.encoding ?? (showsEncodingField ? "windows-1252" : ""));
+  const [encoding, setEncoding] = useState(parseOptions.encoding ?? "");
   const extension = fileExtension(file.replace(/\.gz$/i, ""));
-  const isText = showsEncodingField || !BINARY_EXTENSION.test(extension);
+  const isText = !BINARY_EXTENSION.test(extension);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const { sample, leavesOutNonFinite, embedder, queryEmbedder, textVersion } = parseOptions;
@@ -128,7 +118,9 @@ export function ColumnForm({ problem, file, columns, parseOptions, backLabel, on
       {isText && !/json|sql/.test(extension) ? (
         <SelectField label="Delimiter" value={separator} choices={SEPARATORS} onChoose={setSeparator} />
       ) : null}
-      {isText ? <SelectField label="Encoding" value={encoding} choices={ENCODINGS} onChoose={setEncoding} /> : null}
+      {isText ? (
+        <SelectField label="Encoding" value={encoding} choices={ENCODING_CHOICES} onChoose={setEncoding} />
+      ) : null}
       <div className="flex wrap push-right">
         <Button onClick={onBack}>{backLabel}</Button>
         <Button type="submit" kind="main">

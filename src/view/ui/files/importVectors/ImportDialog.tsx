@@ -26,6 +26,7 @@ import { FileButton } from "../../shared/controls/FileButton.tsx";
 import { InputField } from "../../shared/controls/InputField.tsx";
 import { type AppServices, useCloseDialog, useServices } from "../../shared/hooks/appContext.ts";
 import { ColumnForm } from "./ColumnForm.tsx";
+import { EncodingQuestion } from "./EncodingQuestion.tsx";
 import { ImportProgress } from "./ImportProgress.tsx";
 import { Preview } from "./Preview.tsx";
 import { storeVectors } from "./storedVectors.ts";
@@ -188,6 +189,13 @@ export default function ImportDialog({ request }: ImportDialogProps) {
     >
       {phase?.kind === "choose" ? <ChooseFileStep fileImport={fileImport} phase={phase} /> : null}
       {task === undefined ? null : <ImportProgress task={task} onCancel={fileImport.cancel} />}
+      {phase?.kind === "encoding" ? (
+        <EncodingQuestion
+          problem={phase.problem}
+          onRead={(encoding) => fileImport.rereadFile({ ...parseOptions, encoding })}
+          onBack={fileImport.changeFile}
+        />
+      ) : null}
       {phase?.kind === "columns" ? (
         <ColumnForm
           problem={phase.problem}

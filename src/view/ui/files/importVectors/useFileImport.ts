@@ -21,7 +21,8 @@ export type ParsedFile = Extract<ImportResult, { readonly ok: true }>;
 
 export type ImportPhase =
   | { readonly kind: "choose"; readonly problem?: string; readonly remedies?: readonly ReadingRemedy[] }
-  /** The file's columns have to be named. If `columns` is empty, its encoding has to be chosen. */
+  | { readonly kind: "encoding"; readonly problem: string }
+  /** The file's columns have to be named. */
   | { readonly kind: "columns"; readonly file: string; readonly problem: string; readonly columns: readonly string[] }
   | {
       readonly kind: "preview";
@@ -177,8 +178,9 @@ export function useFileImport(
         problem: `${file} is not the file that this run was made with. ${result.problem.message}`,
       });
     else if (!result.ok) {
-      const { message, wantsEncoding = false, columns = wantsEncoding ? [] : undefined } = result.problem;
-      if (columns !== undefined) setPhase({ kind: "columns", file, problem: message, columns });
+      const { message, wantsEncoding, columns } = result.problem;
+      if (wantsEncoding) setPhase({ kind: "encoding", problem: message });
+      else if (columns !== undefined) setPhase({ kind: "columns", file, problem: message, columns });
       else setPhase({ kind: "choose", problem: message, remedies: suggestRemedies(result.problem, options) });
     } else if (requiredDataset === undefined) setPhase({ kind: "preview", parsedFile: result });
     else if ("table" in result) checkRequiredTable(result);

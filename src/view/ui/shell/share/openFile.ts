@@ -1,5 +1,6 @@
 /** Opens files that the user picks or drops. */
 
+import { peekText } from "../../../../data/formats/textDecoder.ts";
 import { detectUnsupportedFormat } from "../../../../data/readers/unsupportedFormats.ts";
 import { decodeTextFile } from "../../../../data/scenarios/parsing/fileText.ts";
 import { SCENARIO_FORMAT } from "../../../../data/scenarios/schema.ts";
@@ -12,9 +13,9 @@ import { openScenario } from "../../teaching/lessons/openScenario.ts";
 /** Matches a scenario's `format` field, but not the same text escaped inside a string in a vector file. */
 const SCENARIO_FORMAT_PATTERN = new RegExp(String.raw`\bformat\b[^\\]{1,200}?${SCENARIO_FORMAT}`);
 
-/** True if the file is meant to be a scenario, in JSON or YAML. Removing NUL bytes makes this work for UTF-16 too. */
+/** True if the file is meant to be a scenario, in JSON or YAML. */
 function looksLikeScenario(bytes: Uint8Array): boolean {
-  const text = new TextDecoder("latin1").decode(bytes).replaceAll("\0", "");
+  const text = peekText(bytes);
   return (/^\W*[{/#]/.test(text) || detectUnsupportedFormat(bytes) === "YAML") && SCENARIO_FORMAT_PATTERN.test(text);
 }
 

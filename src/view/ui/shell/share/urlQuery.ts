@@ -6,6 +6,7 @@
 import { errorMessage } from "../../../../base/formatText.ts";
 import { findSuggestedLecture, suggestedLectures } from "../../../../data/lessons/suggestedLectures.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
+import { decodeTextFile } from "../../../../data/scenarios/parsing/fileText.ts";
 import { firstPageRun as usualConfig } from "../../../../model/protocol/config/defaults.ts";
 import { builtInToLoadedScenario } from "../../../controllers/lessons/builtInScenario.ts";
 import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
@@ -90,9 +91,10 @@ async function fetchScenario(name: string): Promise<string | Problem> {
   try {
     const answer = await fetch(address.url);
     if (!answer.ok) return { problem: `There is no scenario at “${name}” (${answer.status}).` };
-    const text = await answer.text();
-    await loadWordVectorsIfNeeded(text);
-    return text;
+    const text = decodeTextFile(new Uint8Array(await answer.arrayBuffer()));
+    if (!text.ok) return { problem: `The scenario “${name}” cannot be opened: ${text.problem}.` };
+    await loadWordVectorsIfNeeded(text.value);
+    return text.value;
   } catch (error) {
     return { problem: `The scenario “${name}” cannot be fetched: ${errorMessage(error)}` };
   }

@@ -145,11 +145,22 @@ describe("the import dialog", () => {
     const dialog = await openDialog(app);
     const latin = Uint8Array.from("id;x;y\nTür;0,5;1,5\nTor;1,5;2,5\n", (letter) => letter.charCodeAt(0));
     await choose(app, new File([latin], "items.csv"));
-    expect(await dialog.findByText(/is not UTF-8 text: choose its encoding/)).toBeVisible();
-    expect(dialog.getByText("Encoding")).toBeVisible();
-    await app.user.click(dialog.getByRole("button", { name: "Apply" }));
+    const button = await dialog.findByRole("button", { name: "Read as Windows-1252" });
+    expect(button).toHaveFocus();
+    expect(button).toHaveAccessibleDescription(/^Did you save this file with Excel\? The file is not UTF-8 text\./);
+    await app.user.keyboard("{Enter}");
     expect(await dialog.findByText('Ids: "id". Texts: none. Vectors: "x" to "y".')).toBeVisible();
     expect(dialog.getByRole("row", { name: /^Tür / })).toBeVisible();
+  });
+
+  it("reads the texts in Excel's CSV for the Macintosh", async () => {
+    const app = await renderPage();
+    const dialog = await openDialog(app);
+    const content = "question,answer\rIs the caf\x8e open?,Yes \xd0 all day\rCan I pay by card?,At the desk\r";
+    await choose(app, new File([Buffer.from(content, "latin1")], "faq.csv"));
+    await app.user.selectOptions(await dialog.findByLabelText("Encoding"), "Western European (Macintosh)");
+    await app.user.click(dialog.getByRole("button", { name: "Read as Macintosh" }));
+    expect(await dialog.findByRole("row", { name: /Is the café open\?.*Yes – all day/s })).toBeVisible();
   });
 
   it("offers to skip invalid rows, and lists what was skipped", async () => {

@@ -1,0 +1,72 @@
+// How the bytes of a data file become text.
+import { describe, expect, it } from "vitest";
+import { readImportFile } from "../../../src/data/importing/importFile.ts";
+import { toUtf8 } from "../../../src/data/readers/encoding.ts";
+
+const MEBIBYTE = 1 << 20;
+const QUESTION = { ok: false, problem: { message: "The file is not UTF-8 text.", wantsEncoding: true } };
+
+describe("a file in several chunks", () => {
+  it.each([
+    ["utf-8", "utf8", `${"a".repeat(MEBIBYTE - 1)}🙂`],
+    ["utf-16le", "utf16le", `${"a".repeat(MEBIBYTE / 2 - 1)}🙂`],
+  ] as const)("keeps a character of %s that spans two chunks", (encoding, nodeName, text) => {
+    const decoded = toUtf8(Buffer.from(text, nodeName), encoding);
+    expect(decoded.ok && Buffer.from(text).equals(decoded.text)).toBe(true);
+  });
+
+  it("is refused if its last character is cut off", () => {
+    expect(toUtf8(Buffer.from(`${"a".repeat(MEBIBYTE)}é`).subarray(0, -1))).toEqual(QUESTION);
+  });
+});
+
+describe("a file that is not UTF-8", () => {
+  it.each([
+    ["faq.md", `${"## Is it open?\nYes.\n\n".repeat(500)}## And the caf\xe9?\nNo.\n`],
+    ["items.json", '[{"id": "caf\xe9", "embedding": [0.5, -0.25]}]'],
+    ["items.sql", "INSERT INTO items VALUES ('caf\xe9', '[0.5,-0.25]');\n"],
+  ])("needs an encoding, and is read with it: %s", async (name, content) => {
+    const bytes = Buffer.from(content, "latin1");
+    expect(await readImportFile(name, bytes, {})).toMatchObject(QUESTION);
+    expect(JSON.stringify(await readImportFile(name, bytes, { encoding: "windows-1252" }))).toContain("café");
+  });
+
+  it("needs no encoding if a byte order mark would overrule it", async () => {
+    const bytes = Buffer.from("\xef\xbb\xbfcaf\xe9\n", "latin1");
+    expect(await readImportFile("a.txt", bytes, {})).toEqual({
+      ok: false,
+      problem: { message: "The file is marked as UTF-8 text, but has invalid characters: save it again as UTF-8." },
+    });
+  });
+
+  // The Thai and Hindi texts in UTF-16 are valid UTF-8 too, and have few zeros.
+  it.each([
+    "id,x,y\na,1,2\n",
+    "ห้องสมุดเปิดกี่โมง\nพิมพ์รายงานได้ที่ไหน\n",
+    "पुस्तकालय\nविद्यालय\n",
+    "图书馆几点开门\n在哪里打印\n",
+  ])("is refused in UTF-16 without a byte order mark: %j", async (text) => {
+    const littleEndian = Buffer.from(text, "utf16le");
+    for (const bytes of [littleEndian, Buffer.from(littleEndian).swap16()]) {
+      expect(await readImportFile("a.txt", bytes, {})).toMatchObject({ ok: false });
+      expect(await readImportFile("a.txt", bytes, { content: "texts" })).toMatchObject({
+        problem: { message: expect.stringMatching(/If it is text, save it as UTF-8\.$/) },
+      });
+    }
+  });
+});
+
+describe("a file from Save with vectors that an editor saved again", () => {
+  const line = '{"replicascope_embedder":null,"id":"a","text":" café ","embedding":[0.6,0.8]}\n';
+
+  it.each(["utf8", "utf16le"] as const)("is read as it is in %s with a byte order mark", async (encoding) => {
+    const result = await readImportFile("a.jsonl", Buffer.from(`\ufeff${line}`, encoding), {});
+    expect(result).toMatchObject({ table: { texts: [" café "] } });
+  });
+
+  it("is refused in Windows-1252", async () => {
+    expect(await readImportFile("a.jsonl", Buffer.from(line, "latin1"), {})).toMatchObject({
+      problem: { message: "The file is not UTF-8 text: save the file with vectors again." },
+    });
+  });
+});
