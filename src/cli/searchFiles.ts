@@ -42,7 +42,7 @@ export function openSearchFile(path: string): SearchFile {
       const readResult = await readDataFile(path, bytes, options);
       // A file that was saved with vectors ignores all options.
       if (!readResult.ok || dimension === undefined || readResult.table.data.dimension === dimension) return readResult;
-      const message = `The queries have ${readResult.table.data.dimension} numbers; the data has ${dimension} in every row.`;
+      const message = `The queries have ${readResult.table.data.dimension} numbers; the data has ${dimension} in every row. To search both files by their texts, add --embedder minilm|lexical.`;
       return { ok: false, problem: { message } };
     },
   };

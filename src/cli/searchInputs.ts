@@ -1,11 +1,11 @@
 /** Turns the items and the queries of `search` into vectors. Both are validated before anything is embedded. */
 import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
-import type { DataFileResult, ImportResult } from "../data/importing/fileReading.ts";
+import type { ImportResult } from "../data/importing/fileReading.ts";
 import { listColumnSamples } from "../data/texts/recognition.ts";
 import { findEmbedderDimension, hasWords } from "../data/texts/textEmbedder.ts";
 import { CURRENT_TEXT_VERSION, type TextFile } from "../data/texts/textFile.ts";
 import { describeUnreadableTexts } from "../data/texts/unreadableTexts.ts";
-import type { EmbedderName, ParseOptions, TextVersion } from "../model/protocol/dataset.ts";
+import type { EmbedderName, ParseOptions } from "../model/protocol/dataset.ts";
 import { isModelPresent, loadEmbedder } from "./embedders.ts";
 import { embedTexts, printNotes } from "./embedTexts.ts";
 import { InputError } from "./exit.ts";
@@ -23,6 +23,9 @@ export interface SearchInputs {
 }
 
 type QueryTexts = Pick<TextFile, "source" | "ids" | "texts">;
+
+const LEXICAL_QUERY_ADVICE =
+  "Vectors from the lexical embedder of release 0.8.0 fit only a file that 0.8.0 saved with vectors: search that file without --embedder, or give the queries as texts.";
 
 function toQueryTexts(name: string, texts: readonly string[]): QueryTexts {
   const emptyIndex = texts.findIndex((text) => !hasWords(text));
@@ -78,10 +81,10 @@ async function prepareTextSearch(
 /** Returns undefined for a file of vectors. With `prefersTexts`, a file that has both gives its texts. */
 async function readQueryTexts(
   file: SearchFile,
-  { textColumn, separator, encoding, textVersion }: ParseOptions,
+  { textColumn, separator, encoding }: ParseOptions,
   prefersTexts: boolean,
 ): Promise<QueryTexts | undefined> {
-  const options = { separator, encoding, textVersion, queries: true };
+  const options = { separator, encoding, queries: true };
   let readResult = await file.read({ ...options, textColumn });
   // The items' text column must not rule out a query file that has only vectors.
   if (!readResult.ok && textColumn !== undefined) readResult = await file.read(options);
@@ -99,13 +102,12 @@ async function embedForQueryVectors(
     throw new InputError(
       `${queryFile.path} has vectors, but ${file.path} has texts. Search with --query TEXT, or name the model of the query vectors with --embedder.`,
     );
-  const readQueries = (textVersion: TextVersion): Promise<DataFileResult> =>
-    queryFile.readQueryVectors(parseOptions, findEmbedderDimension(embedder, { textVersion }));
-  // Query vectors from the first lexical embedder need items from the same one.
-  const isLegacy = embedder === "lexical" && (await readQueries(1)).ok;
-  const textVersion = parseOptions.textVersion ?? (isLegacy ? 1 : CURRENT_TEXT_VERSION);
-  const queries = unwrapVectors(queryFile, await readQueries(textVersion));
-  const content = unwrapImport(file, await readItems(file, { ...parseOptions, textVersion }));
+  const readResult = await queryFile.readQueryVectors(parseOptions, findEmbedderDimension(embedder, {}));
+  if (!readResult.ok && embedder === "lexical")
+    throw new InputError(`${queryFile.path}: ${readResult.problem.message} ${LEXICAL_QUERY_ADVICE}`);
+  const queries = unwrapVectors(queryFile, readResult);
+  // Naming the version embeds a saved file again if its vectors come from an older embedder than the queries' vectors.
+  const content = unwrapImport(file, await readItems(file, { ...parseOptions, textVersion: CURRENT_TEXT_VERSION }));
   const items =
     "vectors" in content ? content : await embedTexts(content, await loadEmbedder(embedder, content.source));
   return { items, queries, embedder };

@@ -2,7 +2,7 @@
 
 import { pickParseOptions } from "../data/importing/parseOptions.ts";
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
-import type { EmbedderName, ParseOptions, RowSample, TextVersion } from "../model/protocol/dataset.ts";
+import type { EmbedderName, ParseOptions, RowSample } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
 import { invalidFlagError, parseDigitsFlag } from "./flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, readArguments, SEE_HELP_SUFFIX } from "./help.ts";
@@ -42,11 +42,6 @@ export const SEARCH_OPTIONS = {
     value: "minilm|lexical",
     description: "embedder that made the file's vectors; skips the check of its texts",
     default: "detected",
-  },
-  "text-version": {
-    value: "N",
-    description: "version of the rules for texts; 1 reads and embeds them as release 0.8.0 did",
-    default: 2,
   },
   "id-column": { value: "NAME|N", description: "column that holds the ids, by name or number", default: "detected" },
   "vector-columns": {
@@ -102,12 +97,6 @@ function parseEmbedder(flag: string, text: string | undefined): EmbedderName | u
   throw invalidFlagError(flag, "must be minilm (searches by meaning) or lexical (matches words)", text);
 }
 
-function parseTextVersion(text: string | undefined): TextVersion | undefined {
-  if (text === undefined) return undefined;
-  if (text === "1" || text === "2") return text === "1" ? 1 : 2;
-  throw invalidFlagError("text-version", "must be 2, or 1 to read and embed texts as release 0.8.0 did", text);
-}
-
 function parseQueries(text: string | undefined, file: string | undefined): SearchOptions["queries"] {
   if (text !== undefined && file !== undefined) throw new InputError("Give either --query or --query-file, not both.");
   if (text !== undefined) return { texts: text.split("\n") };
@@ -139,7 +128,6 @@ export function readSearchOptions(args: readonly string[]): SearchOptions {
     textColumn: values["text-column"],
     embedder: parseEmbedder("embedder", values.embedder),
     queryEmbedder: parseEmbedder("query-embedder", values["query-embedder"]),
-    textVersion: parseTextVersion(values["text-version"]),
     separator: parseSeparator(values.separator),
     encoding: values.encoding,
     sample: parseSample(values.sample),

@@ -68,7 +68,7 @@ async function searchInProcess(args: string, files: Readonly<Record<string, stri
   }
 }
 
-async function expectFound(args: string, embedder: string, ids: readonly string[]): Promise<void> {
+async function expectFound(args: string, embedder: string | undefined, ids: readonly string[]): Promise<void> {
   const { found, err } = await searchInProcess(args);
   expect(found, err).toEqual(ids.map((id) => ({ ids: [id], embedder })));
 }
@@ -105,8 +105,9 @@ describe("search without the model", () => {
     ],
     ["faq.csv --query-file faq.csv --text-column answer", ["password", "refund", "delivery"]],
     ["faq.csv --query-file lexical.json --embedder lexical --text-column question", ["refund"]],
-    ["faq.csv --query-file legacy.json --embedder lexical --text-column question", ["refund"]],
-    ["saved.jsonl --query-file legacy.json --embedder lexical", ["a"]],
+    ["legacy.jsonl --query-file saved.jsonl --embedder lexical", ["a", "b"]],
+    ["saved.jsonl --query-file legacy.jsonl --embedder lexical", ["a", "b"]],
+    ["ansi.csv --query-file ansi.csv --encoding windows-1252 --text-column title", ["0"]],
     ["legacy.jsonl --query-file lexical.json --embedder lexical", ["a"]],
     ["legacy.jsonl --query password", ["b"]],
     ["legacyUnnamed.jsonl --query password", ["b"]],
@@ -115,6 +116,11 @@ describe("search without the model", () => {
     ["unnamed.jsonl --query password", ["b"]],
     ["small.jsonl --query tea --embedder lexical", ["a"]],
   ])("answers %s", (args, ids) => expectFound(args, "lexical", ids));
+
+  it.each([
+    ["legacy.jsonl --query-file legacy.json", ["a"]],
+    ["legacy.jsonl --query-file legacy.jsonl", ["a", "b"]],
+  ])("answers %s without embedding anything", (args, ids) => expectFound(args, undefined, ids));
 
   it.each([
     ["faq.csv --query tea --embedder minilm", /is missing: download/],
@@ -133,7 +139,9 @@ describe("search without the model", () => {
     ["faq.csv --query tea --text-column title", /title.*question/],
     ["faq.csv --query tea --text-column question+answr", /"answr" matches no column.*answer\. Did you mean "answer"\?/],
     ["faq.csv --query tea --text-column question,answer", /Join several columns with "\+"/],
-    ["faq.csv --query tea --text-version 3", /must be 2, or 1/],
+    ["faq.csv --query-file legacy.json --embedder lexical", /has 256 numbers.*0\.8\.0.*queries as texts/],
+    ["legacy.jsonl --query-file legacy.json --embedder lexical", /has 256 numbers.*0\.8\.0.*without --embedder/],
+    ["saved.jsonl --query-file legacy.jsonl", /have 256 numbers; the data has 1024.*add --embedder/],
     [". --query tea", /is a folder: name a file in it\. To export a Chroma collection.*collection\.get/],
     ["chroma.sqlite3 --query tea", /SQLite.*To export a Chroma collection.*collection\.get/],
     ["faq.csv --query stop hackers", /"hackers"\. Put quotes/],
@@ -151,9 +159,8 @@ describe("search without the model", () => {
 
   it.each([
     ["faq.csv", 1_024],
-    ["faq.csv --text-version 1", 256],
+    ["legacy.jsonl", 256],
     ["legacy.jsonl --embedder lexical", 256],
-    ["legacy.jsonl --embedder lexical --text-version 2", 1_024],
   ])("embeds %s in %i dimensions", async (args, dimension) => {
     expect((await searchInProcess(`${args} --query tea`)).dimensions).toEqual([dimension, dimension]);
   });
