@@ -8,6 +8,8 @@ import { type ReadResult, rejectFile } from "./vectorTable.ts";
 const CHUNK_BYTES = 1 << 20;
 /** Number of bytes that tell a binary file from a text file. */
 const SNIFF_BYTES = 1 << 12;
+const TAB = 9;
+const SPACE = 32;
 
 function createDecoder(bytes: Uint8Array, encoding: string | undefined): TextDecoder {
   try {
@@ -21,12 +23,11 @@ function createDecoder(bytes: Uint8Array, encoding: string | undefined): TextDec
 export function isBinary(bytes: Uint8Array, encoding: string | undefined, kind: "vectors" | "texts"): boolean {
   if (getBOMEncoding(bytes) !== null || createDecoder(bytes, encoding).encoding.startsWith("utf-16")) return false;
   const head = bytes.subarray(0, SNIFF_BYTES);
-  const controlCount = head.filter((byte) => byte < 9).length;
-  if (controlCount === 0) return false;
-  const text = peekText(head);
-  // Any lines would pass as texts, even garbled ones. The readers of vectors refuse those for their lack of numbers.
-  if (kind === "texts" && /\n\0|\0\n/.test(text)) return true;
-  return controlCount * 4 > head.length || text.split("\ufffd").length > 3;
+  if (!head.some((byte) => byte < TAB)) return false;
+  // Any lines would pass as texts, even garbled ones, so tabs and the control characters after them count too.
+  const limit = kind === "texts" ? SPACE : TAB;
+  const controlCount = head.filter((byte) => byte < limit).length;
+  return controlCount * 4 > head.length || peekText(head).split("\ufffd").length > 3;
 }
 
 export function toUtf8(bytes: Uint8Array, encoding?: string): ReadResult<{ readonly text: Uint8Array }> {

@@ -56,6 +56,11 @@ describe("a file that is not UTF-8", () => {
   });
 });
 
+it("reads texts that end in a zero, as fixed-width exports leave them", async () => {
+  const bytes = Buffer.from("question,answer\nIs it open?,All day\0\nCan I pay by card?,At the desk\0\n");
+  expect(await readImportFile("faq.csv", bytes, {})).toMatchObject({ textFile: { ids: ["0", "1"] } });
+});
+
 describe("a file from Save with vectors that an editor saved again", () => {
   const line = '{"replicascope_embedder":null,"id":"a","text":" café ","embedding":[0.6,0.8]}\n';
 
