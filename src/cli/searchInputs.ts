@@ -24,9 +24,6 @@ export interface SearchInputs {
 
 type QueryTexts = Pick<TextFile, "source" | "ids" | "texts">;
 
-const LEXICAL_QUERY_ADVICE =
-  "Vectors from the lexical embedder of release 0.8.0 fit only a file that 0.8.0 saved with vectors: search that file without --embedder, or give the queries as texts.";
-
 function toQueryTexts(name: string, texts: readonly string[]): QueryTexts {
   const emptyIndex = texts.findIndex((text) => !hasWords(text));
   if (emptyIndex >= 0) throw new InputError(`${name}: query ${emptyIndex + 1} has no letters or digits to search for.`);
@@ -103,8 +100,6 @@ async function embedForQueryVectors(
       `${queryFile.path} has vectors, but ${file.path} has texts. Search with --query TEXT, or name the model of the query vectors with --embedder.`,
     );
   const readResult = await queryFile.readQueryVectors(parseOptions, findEmbedderDimension(embedder, {}));
-  if (!readResult.ok && embedder === "lexical")
-    throw new InputError(`${queryFile.path}: ${readResult.problem.message} ${LEXICAL_QUERY_ADVICE}`);
   const queries = unwrapVectors(queryFile, readResult);
   // Naming the version embeds a saved file again if its vectors come from an older embedder than the queries' vectors.
   const content = unwrapImport(file, await readItems(file, { ...parseOptions, textVersion: CURRENT_TEXT_VERSION }));

@@ -102,38 +102,31 @@ describe("a replica that starts", () => {
       "r3",
     ],
   ])("%s", (_, actions, replica) => {
-    const applied = (recovery: string) =>
-      reportOf({ leader: "r1", recovery }, actions, 3.2).replicas[replica]?.lastApplied;
-    expect(applied("replay")).toBeGreaterThan(50);
-    expect(applied("waitForLeader")).toBe(0);
+    expect(reportOf({ leader: "r1" }, actions, 3.2).replicas[replica]?.lastApplied).toBeGreaterThan(50);
   });
 
   it("serves no reads from a wiped disk until it has caught up", () => {
     const network = { links: [{ from: "r1", to: "r3", latency: { constant: "100ms" } }] };
-    const answeredByR3 = (recovery: string) => {
-      const askedAt: number[] = [];
-      const file = {
-        format: "replicascope-scenario",
-        version: 1,
-        cluster: { leader: "r1", recovery },
-        workload,
-        network,
-      };
-      let installedAt = 0;
-      runScenario(compileTestScenario({ ...file, actions: [act(1, "wipe", "r3")], until: "3s" }), [
-        {
-          fact: ({ at, fact }) => {
-            if (fact.kind === "snapshotInstalled") installedAt = at;
-          },
-          onSend: ({ from, message, sentAt }) => {
-            if (installedAt > 0 && from === 3 && message.kind === "clientReply" && message.answer.kind === "answered")
-              askedAt.push(sentAt);
-          },
-        },
-      ]);
-      return (askedAt[0] ?? Number.NaN) - installedAt;
+    const askedAt: number[] = [];
+    const file = {
+      format: "replicascope-scenario",
+      version: 1,
+      cluster: { leader: "r1" },
+      workload,
+      network,
     };
-    expect(answeredByR3("waitForLeader")).toBe(0);
-    expect(answeredByR3("replay")).toBeGreaterThan(100_000);
+    let installedAt = 0;
+    runScenario(compileTestScenario({ ...file, actions: [act(1, "wipe", "r3")], until: "3s" }), [
+      {
+        fact: ({ at, fact }) => {
+          if (fact.kind === "snapshotInstalled") installedAt = at;
+        },
+        onSend: ({ from, message, sentAt }) => {
+          if (installedAt > 0 && from === 3 && message.kind === "clientReply" && message.answer.kind === "answered")
+            askedAt.push(sentAt);
+        },
+      },
+    ]);
+    expect((askedAt[0] ?? Number.NaN) - installedAt).toBeGreaterThan(100_000);
   });
 });

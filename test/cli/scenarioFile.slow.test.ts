@@ -23,17 +23,17 @@ export const right: readonly Scenario[] = [
   { ...head, cluster: { mode: "quorum", electionTimeout: ["150ms", "300ms"] }, until: "3s" },
   { ...head, actions: [{ at: "1s", do: "pause", replica: "leader", lasts: "2s" }] },
   { ...head, workload: { hedgeAfter: "0s", maxInFlight: 4 }, require: [{ "writes.lost": { min: 0, max: 1 } }] },
-  { ...head, workload: { askAgainAfter: "0s", maxOpen: 4 }, require: [{ "writes.lost": { least: 0, most: 1 } }] },
   { ...head, shards: { maxReplicasPerMachine: 4 }, actions: [{ do: "setHedgeAfter", hedgeAfter: "1s" }] },
-  { ...head, shards: { room: 4 }, actions: [{ do: "setAskAgain", askAgainAfter: "1s" }] },
-  { ...head, actions: [{ do: "randomFaults", fault: "crash" }, { do: "gameDay", fault: "none" }] },
+  { ...head, actions: [{ do: "randomFaults", fault: "crash" }] },
 ];
-export const read: readonly (number | undefined)[] = [there.workload?.maxOpen, there.shards?.room];
+export const read: readonly (number | undefined)[] = [there.workload?.maxInFlight, there.shards?.maxReplicasPerMachine];
 export const wrong: readonly Scenario[] = [
   // @ts-expect-error
   { ...head, cluster: { mode: "qourum" } },
   // @ts-expect-error
   { ...head, clutser: {} },
+  // @ts-expect-error
+  { ...head, workload: { maxOpen: 4 } },
   // @ts-expect-error
   { ...head, actions: [{ at: "1s", do: "pause", replica: "leader", last: "2s" }] },
   // @ts-expect-error

@@ -40,7 +40,7 @@ describe("the drill's good verdicts", () => {
 });
 
 it("draws every setting of every database, and every option that has a range", () => {
-  const setups = listSeeds(caseCount(600, 200)).map(drawSetup);
+  const setups = listSeeds(caseCount(600, 400)).map(drawSetup);
   const settings = PRESETS.flatMap(({ database }) => {
     const drawn = setups.filter((setup) => presetOfSetup(setup)?.database === database);
     const names = listRows(...database.settings.groups).map(({ name }) => name);

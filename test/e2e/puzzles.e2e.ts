@@ -125,7 +125,7 @@ test("a puzzle from a file is played, and a friend gets it unsolved", { tag: "@l
     view: { at: "1s" },
     until: "2s",
   };
-  const json = { ...file, goal: [{ leaderChanges: { least: 2 } }], moves: 2 };
+  const json = { ...file, goal: [{ leaderChanges: { min: 2 } }], moves: 2 };
   await page.route("**/files/mine.json", (route) => route.fulfill({ json }));
   await page.goto("./?scenario=files/mine.json");
   await chooseReplicaAction(page, replica(page, "r1"), "Kill");

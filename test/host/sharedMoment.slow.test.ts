@@ -24,7 +24,7 @@ async function expectExact(here: HeadlessPage, there: HeadlessPage): Promise<Run
   const link = contentFromLink(roundTripDocument(contentToShare(content)));
   const saved = roundTripDocument({ ...content, furthestAt: seconds(1) });
   for (const opened of [link, saved]) {
-    expect(await openRunContent(there, opened, false)).toEqual({ isOpen: true, hash: "same" });
+    expect(await openRunContent(there, opened, false)).toEqual({ isOpen: true, history: "same" });
     expect((await pauseAndCaptureRun(there)).content.moment).toEqual(content.moment);
   }
   const scenario = compileRun(toFile(content));
@@ -102,5 +102,5 @@ it("opens a link of version 0.6 in which a pause has ended in only one shard", a
   run.alignShards?.();
   expect(run.hash()).not.toBe(moment.hash);
   const content = { ...createPausedRunContent(inputs, INSTANT), moment };
-  expect(await openRunContent(await createHeadlessPage(), content, false)).toEqual({ isOpen: true, hash: "same" });
+  expect(await openRunContent(await createHeadlessPage(), content, false)).toEqual({ isOpen: true, history: "same" });
 });

@@ -7,7 +7,7 @@ import { seconds } from "../../src/base/units.ts";
 import { evaluateReport } from "../../src/cli/evaluateReport.ts";
 import { findScenario } from "../../src/cli/findScenario.ts";
 import { runScenario } from "../../src/cli/headless.ts";
-import { parseScenario, run as runInLibrary } from "../../src/cli/library.ts";
+import { parseScenario, run as runInLibrary, type Scenario } from "../../src/cli/library.ts";
 import { findMatchingPreset } from "../../src/data/scenarios/databases/presetConfig.ts";
 import { readSimOptions } from "../../src/cli/simOptions.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
@@ -75,7 +75,7 @@ describe("links", () => {
   });
 });
 
-describe.each(model7)("a model 7 run with $has", ({ has, file, scripted }) => {
+describe.each(model7)("a model 7 run with $has", ({ has, file, runHash, scripted }) => {
   const isRenewed = `link ${has}` in renewed["model-7.json"];
 
   it("has today's defaults as a link that a script built without them", () => {
@@ -86,8 +86,12 @@ describe.each(model7)("a model 7 run with $has", ({ has, file, scripted }) => {
   });
 
   it("tells the library's user if its exported file has another history", () => {
-    const notices = runInLibrary(parseScenario(file)).warnings.filter((warning) => warning.includes("older model"));
-    expect(notices).toEqual(isRenewed ? [expect.stringContaining("its history now differs")] : []);
+    const listNotices = (scenario: Scenario) =>
+      runInLibrary(scenario).warnings.filter((warning) => warning.includes("older model"));
+    expect(listNotices(parseScenario(file))).toEqual([expect.stringContaining("cannot be compared")]);
+    expect(listNotices({ ...parseScenario(file), hash: runHash })).toEqual(
+      isRenewed ? [expect.stringContaining("its history now differs")] : [],
+    );
   });
 });
 
@@ -148,7 +152,7 @@ it.each(ownVectors)("a model 5 run whose vector file needs legacy parsing: $has"
   registerLoadedTable(read.table);
   const inputs = scenarioToInputs(scenario.value);
   if (!inputs.ok) throw new Error(inputs.problem);
-  expect(runAt({ ...inputs.value }, seconds(1)).hash()).toBe(run.runHash);
+  expect(runAt(inputs.value, seconds(1)).hash()).toBe(run.runHash);
 });
 
 it("a run saved in browser storage", async () => {

@@ -8,7 +8,7 @@ import type { CheckedScenario } from "../../data/scenarios/scenario.ts";
 import { formatJsonSchema, type ScenarioFile } from "../../data/scenarios/schema.ts";
 import { formatSuggestion, suggestWord } from "../../data/scenarios/validation/didYouMean.ts";
 import { findSynonym } from "../../data/scenarios/validation/synonyms.ts";
-import { isDeletedOption, upgradeOptionPath } from "../../data/upgrade/upgradeScenario.ts";
+import { isDeletedOption, upgradeOptionPath } from "../../data/scenarios/upgrade/upgradeScenario.ts";
 import { InputError } from "../exit.ts";
 import { invalidFlagError } from "../flags.ts";
 

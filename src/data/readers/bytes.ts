@@ -1,4 +1,5 @@
 /** Byte-level helpers for the file readers: text decoding, signatures, whitespace and escapes. */
+import { rejectFile } from "./vectorTable.ts";
 
 /** A range of bytes: `end` is the first byte after it. */
 export interface Span {
@@ -20,18 +21,18 @@ export const strictUtf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreB
 
 const latin = new TextDecoder("latin1");
 
-/** The text of the bytes, or of a span of them. Throws unless they are valid UTF-8. */
-export function decodeUtf8(bytes: Uint8Array, span?: Span): string {
-  return strictUtf8Decoder.decode(bytes.subarray(span?.start, span?.end));
-}
-
-/** Like {@link decodeUtf8}, but returns undefined for invalid bytes. */
+/** The text of the bytes, or of a span of them; undefined if its bytes are not valid UTF-8. */
 export function tryDecodeUtf8(bytes: Uint8Array, span?: Span): string | undefined {
   try {
-    return decodeUtf8(bytes, span);
+    return strictUtf8Decoder.decode(bytes.subarray(span?.start, span?.end));
   } catch {
     return undefined;
   }
+}
+
+/** Like {@link tryDecodeUtf8}, but refuses the file and asks for its encoding. */
+export function decodeUtf8(bytes: Uint8Array, span?: Span): string {
+  return tryDecodeUtf8(bytes, span) ?? rejectFile("The file is not UTF-8 text.", { wantsEncoding: true });
 }
 
 /** The bytes as a text with one character for each byte, so that positions in the text are positions in the file. */

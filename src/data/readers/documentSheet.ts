@@ -1,4 +1,6 @@
 /** Turns a FAQ in Markdown or plain text into a sheet in which each question stays with its answer. */
+import { peekText } from "../formats/textDecoder.ts";
+import { decodeUtf8, textStart } from "./bytes.ts";
 import { formatColumnNames, quoteCell } from "./cellParsing.ts";
 import { type DocumentLine, findQuestionRule, joinWrappedLines, type Section, splitSections } from "./documentLines.ts";
 import { MARKDOWN_EXTENSION } from "./fileExtension.ts";
@@ -39,8 +41,10 @@ function toRows(sections: readonly Section[]): readonly (readonly string[])[] {
 /** Undefined for a list. */
 export async function readDocumentSheet(bytes: Uint8Array, extension: string): Promise<Sheet | undefined> {
   const isTooLarge = bytes.length > MAX_DOCUMENT_BYTES;
-  const content = isTooLarge ? bytes.subarray(0, SNIFF_CHARACTERS) : bytes;
-  const text = new TextDecoder().decode(content).replace(/\r{1,2}\n|\r/g, "\n");
+  const content = isTooLarge
+    ? peekText(bytes.subarray(0, SNIFF_CHARACTERS))
+    : decodeUtf8(bytes.subarray(textStart(bytes)));
+  const text = content.replace(/\r{1,2}\n|\r/g, "\n");
   const beginning = text.slice(0, SNIFF_CHARACTERS);
   // Markdown that was saved as ".txt" shows itself by headings such as "## Delivery".
   const isMarkdown = MARKDOWN_EXTENSION.test(extension) || (beginning.match(/^#{2,6} \S/gm)?.length ?? 0) > 1;

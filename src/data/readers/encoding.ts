@@ -1,8 +1,8 @@
-/** Converts a text file to valid UTF-8, so that the readers handle nothing else. */
+/** Converts a text file to UTF-8, so that the readers handle nothing else. */
 import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import { concatBytes } from "../../base/concatBytes.ts";
 import { createFileDecoder, peekText } from "../formats/textDecoder.ts";
-import { type ReadResult, rejectFile } from "./vectorTable.ts";
+import { type ReadResult, rejectFile, type VectorReadOptions } from "./vectorTable.ts";
 
 /** Number of bytes that are decoded at a time, so that a large file never becomes one string. */
 const CHUNK_BYTES = 1 << 20;
@@ -30,10 +30,15 @@ export function isBinary(bytes: Uint8Array, encoding: string | undefined, kind: 
   return controlCount * 4 > head.length || peekText(head).split("\ufffd").length > 3;
 }
 
-export function toUtf8(bytes: Uint8Array, encoding?: string): ReadResult<{ readonly text: Uint8Array }> {
+export function toUtf8(
+  bytes: Uint8Array,
+  { encoding, sample, model }: VectorReadOptions = {},
+): ReadResult<{ readonly text: Uint8Array }> {
   const decoder = createDecoder(bytes, encoding);
   // A file in UTF-8 is only checked, because a copy would double the memory that the file takes.
   const isUtf8 = decoder.encoding === "utf-8";
+  // A sample, or the reading of a stored import, needs only its own rows to be valid, and the readers check those.
+  if (isUtf8 && (sample ?? model) !== undefined) return { ok: true, text: bytes };
   const pieces: Uint8Array[] = [];
   try {
     for (let start = 0; start < bytes.length; start += CHUNK_BYTES) {

@@ -129,7 +129,7 @@ async function read<Result>(
     if (readerByExtension !== undefined) return readerByExtension(bytes, choices, content);
     return content.readSheets(readDumpWithBytes(bytes, { message: BINARY_PROBLEM }), choices);
   }
-  const decoded = toUtf8(bytes, choices.encoding);
+  const decoded = toUtf8(bytes, choices);
   const sheets = decoded.ok
     ? await content.findSheets(decoded.text, extension, choices)
     : readDumpWithBytes(bytes, decoded.problem);

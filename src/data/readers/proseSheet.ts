@@ -54,13 +54,15 @@ function isBorder(bytes: Uint8Array, record: TextLine, { separator }: CsvDialect
   return separator === "|" && isConsoleDecoration(bytes, record);
 }
 
-/** Tolerates wrong quotes, which are reported when the rows are read. */
+/** Tolerates wrong quotes and encodings, which are reported when the rows are read. */
 function tryDialect(bytes: Uint8Array, from: TextLine, style: CsvDialect): Trial {
-  const split = createCellSplitter(style);
+  const [split, decoder] = [createCellSplitter(style), new TextDecoder()];
   const rows: (readonly string[])[] = [];
   const isValid = visitRecords(
     scanFilledRecords(bytes, style, from),
-    (record) => !isBorder(bytes, record, style) && rows.push(split(decodeUtf8(bytes, record))) > SAMPLE_ROWS,
+    (record) =>
+      !isBorder(bytes, record, style) &&
+      rows.push(split(decoder.decode(bytes.subarray(record.start, record.end)))) > SAMPLE_ROWS,
   );
   if (isValid || rows.length > 2) return { style, rows, ...detectProseLayout(rows) };
   // Too few rows precede the wrong quote to show the layout.

@@ -84,13 +84,23 @@ function encodeFullWorkload({ embedding, findLeaderAfter = ZERO, ...config }: Wo
   return workloadForm.write({ ...config, embedding: embedding ?? "onlyLetters", findLeaderAfter });
 }
 
+/** What it means to omit these depends on other options, or on the file's model. */
+const ALWAYS_WRITTEN_OPTIONS = [
+  "writesPerSecond",
+  "readsPerSecond",
+  "searchesPerSecond",
+  "dealing",
+  "embedding",
+  "hedgeAfter",
+  "findLeaderAfter",
+  "silence",
+] as const;
+
 /** Encodes `workload`, omitting defaults. */
 function workloadFile(config: WorkloadConfig): WorkloadFile {
   const allOptions = encodeFullWorkload(config);
   const changed = omitDefaults(allOptions, encodeFullWorkload(DEFAULT_WORKLOAD));
-  // These are always written, because their defaults in a file differ from those in `DEFAULT_WORKLOAD`.
-  const { writesPerSecond, readsPerSecond, searchesPerSecond, embedding, hedgeAfter, findLeaderAfter } = allOptions;
-  return { ...changed, writesPerSecond, readsPerSecond, searchesPerSecond, embedding, hedgeAfter, findLeaderAfter };
+  return { ...changed, ...Object.fromEntries(ALWAYS_WRITTEN_OPTIONS.map((key) => [key, allOptions[key]])) };
 }
 
 export function encodeRunConfig(

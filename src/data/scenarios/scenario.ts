@@ -15,7 +15,7 @@ import type { LessonMetadata, Scene } from "../../model/protocol/lessons/lessonS
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import type { RunMoment } from "../../model/protocol/session.ts";
 import { parseDuration, serializeDuration } from "../formats/duration.ts";
-import { upgradeScenario } from "../upgrade/upgradeScenario.ts";
+import { upgradeScenario } from "./upgrade/upgradeScenario.ts";
 import { defaultToProcessCrashes } from "./actions/actionSchema.ts";
 import { actionsToCommands } from "./actions/actionsToCommands.ts";
 import { buildRunConfig } from "./config/buildConfig.ts";

@@ -11,7 +11,7 @@ describe("a file in several chunks", () => {
     ["utf-8", "utf8", `${"a".repeat(MEBIBYTE - 1)}🙂`],
     ["utf-16le", "utf16le", `${"a".repeat(MEBIBYTE / 2 - 1)}🙂`],
   ] as const)("keeps a character of %s that spans two chunks", (encoding, nodeName, text) => {
-    const decoded = toUtf8(Buffer.from(text, nodeName), encoding);
+    const decoded = toUtf8(Buffer.from(text, nodeName), { encoding });
     expect(decoded.ok && Buffer.from(text).equals(decoded.text)).toBe(true);
   });
 
@@ -30,6 +30,24 @@ describe("a file that is not UTF-8", () => {
     expect(await readImportFile(name, bytes, {})).toMatchObject(QUESTION);
     expect(JSON.stringify(await readImportFile(name, bytes, { encoding: "windows-1252" }))).toContain("café");
   });
+
+  it.each(["items.csv", "faq.csv"])(
+    "gives a sample of %s whose own rows are valid, as from a cut download",
+    async (name) => {
+      const row = (index: number) =>
+        name === "faq.csv" ? `Is café ${index} open?,It is open.` : `café${index},0.5,-0.${index}1`;
+      const text = [
+        name === "faq.csv" ? "question,answer" : "id,x,y",
+        ...Array.from({ length: 2_000 }, (_, index) => row(index)),
+      ].join("\n");
+      const bytes = Buffer.from(`${text}\ncafé`).subarray(0, -1);
+      expect(JSON.stringify(await readImportFile(name, bytes, { sample: { first: 50 } }))).toContain("café");
+      expect(await readImportFile(name, Buffer.from(text, "latin1"), { sample: { first: 50 } })).toMatchObject(
+        QUESTION,
+      );
+      expect(await readImportFile(name, bytes, {})).toMatchObject(QUESTION);
+    },
+  );
 
   it("needs no encoding if a byte order mark would overrule it", async () => {
     const bytes = Buffer.from("\xef\xbb\xbfcaf\xe9\n", "latin1");

@@ -32,6 +32,7 @@ import {
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 const c1 = clientId(1);
 const soon = millis(1);
+const later = millis(60);
 const half = LOG_CAPACITY / 2;
 
 /** As many entries of term 1 as fit, all about one item; entry i carries request i. */
@@ -111,8 +112,7 @@ describe("section 7: a follower behind the log's beginning", () => {
     const { effects } = step(leader, timerFired("heartbeat"), soon);
     const all = deliverUntilQuiet([leader, follower], leader, effects, soon);
     expect(sentOfKind(all, "installSnapshot").map((sent) => [sent.offset, sent.items.length, sent.total])).toEqual([
-      [0, 48, 100],
-      [48, 48, 100],
+      ...Array.from({ length: 12 }, (_, position) => [8 * position, 8, 100]),
       [96, 4, 100],
     ]);
     expect(follower.log.snapshot).toMatchObject({ lastIncludedIndex: 50, lastIncludedTerm: 1 });
@@ -122,7 +122,7 @@ describe("section 7: a follower behind the log's beginning", () => {
     expect(leader.peers[0]).toMatchObject({ state: "replicate", matchIndex: 53 });
   });
 
-  it("gets a lost chunk again with the next heartbeat", () => {
+  it("gets lost chunks again after the next heartbeat", () => {
     const leader = aLeader({ id: r1, replicas: 2, currentTerm: 3, snapshot, log: [2, 2] });
     const follower = aFollower({ id: r2, replicas: 2 });
     const refused = step(leader, timerFired("heartbeat"), soon).effects;
@@ -130,9 +130,9 @@ describe("section 7: a follower behind the log's beginning", () => {
     if (probe === undefined) throw new Error("the leader sent no probe");
     const [reply] = sentOfKind(step(follower, received(r1, probe), soon).effects, "appendReply");
     if (reply === undefined) throw new Error("the follower did not answer");
-    // The first chunk leaves and is lost.
-    expect(sentOfKind(step(leader, received(r2, reply), soon).effects, "installSnapshot")).toHaveLength(1);
-    deliverUntilQuiet([leader, follower], leader, step(leader, timerFired("heartbeat"), soon).effects, soon);
+    // The first chunks leave and are lost.
+    expect(sentOfKind(step(leader, received(r2, reply), soon).effects, "installSnapshot")).toHaveLength(4);
+    deliverUntilQuiet([leader, follower], leader, step(leader, timerFired("heartbeat"), later).effects, later);
     expect(lastLogIndex(follower.log)).toBe(53);
   });
 
@@ -141,7 +141,7 @@ describe("section 7: a follower behind the log's beginning", () => {
     const peer = leader.peers[0];
     if (peer === undefined) throw new Error("a leader has a record of its follower");
     peer.state = "snapshot";
-    peer.transfer = { snapshot, received: 48, sent: 0, sentAt: ZERO, window: 1 };
+    peer.transfer = { snapshot, received: 48, sent: 48, sentAt: ZERO, window: 1 };
     const restarted = aFollower({ id: r2, replicas: 2, currentTerm: 3 });
     deliverUntilQuiet([leader, restarted], leader, step(leader, timerFired("heartbeat"), soon).effects, soon);
     expect(restarted.store.digest).toEqual(

@@ -93,10 +93,10 @@ describe.each(SEEDS)("a client of a sharded cluster, seed %i", (seed) => {
 
   it("queries a slow machine less with least-busy routing", () => {
     const shareOfSlow = (routing: Routing) => {
-      // Disable hedged reads and lasting avoidance so that only routing matters.
-      const patient = { ...workload, askAgainAfter: ZERO };
+      // Without hedged reads and timeouts, no client avoids a machine, so only routing matters.
+      const patient = { ...workload, askAgainAfter: ZERO, clientTimeout: seconds(60) };
       const run = storeOf(routing, { cluster: busy, workload: patient });
-      run.command({ kind: "slow", replicaId: replicaId(2), factor: 3 });
+      run.command({ kind: "slow", replicaId: replicaId(2), factor: 2 });
       return shareOf(firstAsked(run, 15), ({ machine }) => machine === 2);
     };
     expect(shareOfSlow("random")).toBeGreaterThan(0.14);

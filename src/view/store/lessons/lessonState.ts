@@ -25,7 +25,7 @@ export interface LoadedScenario {
   readonly lesson?: GuidedLesson | undefined;
   /** The goal and the rules of a puzzle; absent for other scenarios. */
   readonly puzzle?: Puzzle | undefined;
-  /** Where the original run ended, if the scenario is a plain run that an older model exported. */
+  /** Where the original run ended, if an older model exported the scenario. */
   readonly olderEnd?: RunMoment | undefined;
   /** Present only in a run that was opened from the failover drill. */
   readonly drillResult?: DrillResult | undefined;

@@ -36,11 +36,6 @@ describe("a handwritten file", () => {
     [leaderless, { do: "setPolicy", readPolicy: "leader" }, ".readPolicy: A leaderless cluster has no read policy"],
     [leaderless, { do: "promote", replica: "r1" }, ".replica: A leaderless cluster has no leader to replace"],
     [
-      { ...leaderless, reach: "narrow" },
-      { do: "setLeaderless", tombstoneGrace: "48h" },
-      ".tombstoneGrace: The tombstone grace period must be from 100 ms to 86400 s. The value",
-    ],
-    [
       { workload: { dataset: "colours" } },
       { do: "search", text: "zzz" },
       '.text: No CSS colour is called "zzz". Type a CSS colour name such as tomato, or a hex value such as #ff6347. The value is "zzz"',

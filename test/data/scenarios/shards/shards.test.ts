@@ -94,8 +94,8 @@ describe("a sharded cluster", () => {
   const crash = { at: "1s", do: "crash" };
   it.each<[object, string]>([
     [
-      { shards: { room: 2 } },
-      "shards.room: must be at least 3, not 2. Otherwise the machines cannot hold all replicas.",
+      { shards: { maxReplicasPerMachine: 2 } },
+      "shards.maxReplicasPerMachine: must be at least 3, not 2. Otherwise the machines cannot hold all replicas.",
     ],
     [{ shards: { zones: { a: ["m1"] } } }, "shards.zones: m2 is not in any zone"],
     [{ shards: { zones: { ...zones, m9: ["m7"] } } }, "shards.zones: must have names of up to 20 letters"],

@@ -213,22 +213,14 @@ describe("a scenario file", () => {
     ],
     ...(
       [
-        [
-          "latency.client.write.p99",
-          { most: 1 },
-          ': unknown report figure. Did you mean "latencyMs.client.write.p99"?',
-        ],
-        ["p99", { most: 1 }, ': unknown report figure. Did you mean "latencyMs.read.p99"?'],
-        ["replicas.r9.lagSeconds", { most: 1 }, ': must name one of the replicas r1 to r3, not "r9"'],
-        ["writes.lost", { most: "1ms" }, '.most: must be a number, not "1ms"'],
+        ["latency.client.write.p99", { max: 1 }, ': unknown report figure. Did you mean "latencyMs.client.write.p99"?'],
+        ["p99", { max: 1 }, ': unknown report figure. Did you mean "latencyMs.read.p99"?'],
+        ["replicas.r9.lagSeconds", { max: 1 }, ': must name one of the replicas r1 to r3, not "r9"'],
+        ["writes.lost", { max: "1ms" }, '.max: must be a number, not "1ms"'],
         ["writes.lost", {}, ': the limit {} is empty. Add "max" or "min".'],
-        ["latencyMs.read.p50", { most: "100" }, ".most: needs a unit"],
-        [
-          "latencyMs.read.p50",
-          { most: "1ms", least: 2 },
-          '.least: 2 is greater than "most". Lower "least" or raise "most".',
-        ],
-        ["reads.recall", { least: 95 }, ".least: must be a number from 0 to 1, not 95"],
+        ["latencyMs.read.p50", { max: "100" }, ".max: needs a unit"],
+        ["latencyMs.read.p50", { max: "1ms", min: 2 }, '.min: 2 is greater than "max". Lower "min" or raise "max".'],
+        ["reads.recall", { min: 95 }, ".min: must be a number from 0 to 1, not 95"],
       ] as const
     ).map(([figure, limit, line]): [string, object, string] => [
       `a limit of ${JSON.stringify(limit)} on ${figure}`,
@@ -271,7 +263,7 @@ describe("a feature that is not simulated", () => {
   it.each<[object, string]>([
     [action({ do: "removeReplicas" }), "removeReplica"],
     [action({ do: "Restore" }), "restore"],
-    [{ shards: { rooms: 4 } }, "maxReplicasPerMachine"],
+    [{ shards: { maxReplicasPerMachines: 4 } }, "maxReplicasPerMachine"],
   ])("is not confused with a misspelling: %j", (parts, word) => {
     expect(problemWith(parts)).toContain(`Did you mean "${word}"?`);
   });
@@ -405,9 +397,9 @@ describe("very large scenarios", () => {
 
   it("keeps errors short for very long or very many requirements", () => {
     const long = "writes.lots".padEnd(3_000_000, "x");
-    expect(line(problemWith({ require: [{ [long]: { most: 1 } }] }))).toEqual(short);
+    expect(line(problemWith({ require: [{ [long]: { max: 1 } }] }))).toEqual(short);
     expect(line(problemWith({ require: [long] }))).toEqual(short);
-    const many = Object.fromEntries(Array.from({ length: 50_000 }, (_, at) => [`writes.lots${at}`, { most: 1 }]));
+    const many = Object.fromEntries(Array.from({ length: 50_000 }, (_, at) => [`writes.lots${at}`, { max: 1 }]));
     expect(problemWith({ require: [many] })).toBe(
       'require[0].writes.lots0: unknown report figure. Did you mean "writes.lost"?',
     );

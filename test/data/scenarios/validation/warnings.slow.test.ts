@@ -1,5 +1,6 @@
 // Misleading scenarios produce warnings, and others do not.
 import { beforeAll, describe, expect, it } from "vitest";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { RULE_NAMES } from "../../../../src/data/scenarios/parsing/modelNames.ts";
 import type { Rules } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_RULES } from "../../../../src/model/protocol/config/defaults.ts";
@@ -41,7 +42,9 @@ describe("an option of Raft in a leaderless cluster", () => {
 
   it("gets no warning if the cluster uses it, or in a file that the app has written", () => {
     expect(runLeaderless({ rules: { persistLog: false, checksum: false, learnersFirst: false } }).warnings).toEqual([]);
-    expect(runLeaderless(withOtherValue("preVote"), {}, { inclusive: true }).warnings).toEqual([]);
+    expect(runLeaderless(withOtherValue("preVote"), {}, { inclusive: true, model: MODEL_VERSION }).warnings).toEqual(
+      [],
+    );
   });
 });
 
@@ -54,7 +57,7 @@ describe("a client or queue option without effect", () => {
     ["workload", "retries", 2, {}, { searchesPerSecond: 0 }],
     ["workload", "loadBalancing", "roundRobin", { readPolicy: "leader" }, {}],
     ["workload", "loadBalancing", "roundRobin", { readPolicy: "linearizable" }, {}],
-    ["workload", "askAgainAfter", "5ms", { readPolicy: "quorum" }, {}],
+    ["workload", "hedgeAfter", "5ms", { readPolicy: "quorum" }, {}],
     ["workload", "findLeaderAfter", "5ms", { mode: "leaderless" }, {}],
     ["cluster", "visitTime", "1ms", {}, {}],
     ["cluster", "queueTimeout", "1ms", {}, {}],

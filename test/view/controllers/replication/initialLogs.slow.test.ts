@@ -53,7 +53,7 @@ async function reopenLink(page: HeadlessPage) {
   const link = readLink(linkFragment((await pauseAndCaptureRun(page)).content));
   if (!link.ok) throw new Error(link.problem);
   const other = await createHeadlessPage();
-  expect(await openRunContent(other, link.content, true)).toEqual({ isOpen: true, hash: "same" });
+  expect(await openRunContent(other, link.content, true)).toEqual({ isOpen: true, history: "same" });
   return other;
 }
 

@@ -109,7 +109,7 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
     speed: view.speed,
     initialView: file.scenes === undefined ? view.initial : undefined,
     lesson: decodeLesson(file),
-    olderEnd: file.scenes === undefined ? olderEnd : undefined,
+    olderEnd,
     warning,
   };
 }

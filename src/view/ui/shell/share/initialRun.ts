@@ -27,7 +27,8 @@ import { deserializeLesson } from "../../teaching/lessons/lessonSerialization.ts
 import { resumePresenting } from "../../teaching/presenter/presentationLifecycle.ts";
 import { loadInterruptedLecture } from "../../teaching/presenter/savedLecture.ts";
 import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLink.ts";
-import { describeSharedRun, notifyAboutOlderFile, notifyAboutRestoredRun } from "./historyNotice.ts";
+import { notifyAboutOlderFile } from "../../files/scenarios/olderFileNotice.ts";
+import { describeSharedRun, notifyAboutRestoredRun } from "./historyNotice.ts";
 import { installFileDrop } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";
 import { isDrillLink, openDrillLink, openWithRequestedView } from "./requestedView.ts";

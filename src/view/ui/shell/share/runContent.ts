@@ -2,7 +2,7 @@
 
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
-import { compareHistory, type HistoryMatch } from "../../../../data/upgrade/historyMatch.ts";
+import { compareHistory, type HistoryMatch } from "../../../../data/scenarios/upgrade/historyMatch.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import {
   type RunMoment,

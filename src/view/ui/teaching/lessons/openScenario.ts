@@ -10,7 +10,7 @@ import {
 } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { notifyAboutOlderFile } from "../../shell/share/historyNotice.ts";
+import { notifyAboutOlderFile } from "../../files/scenarios/olderFileNotice.ts";
 
 /** Opens the run in a scenario file, after asking for vectors that it needs. After an error the open run stays. */
 export async function openScenario(

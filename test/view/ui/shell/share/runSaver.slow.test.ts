@@ -51,7 +51,7 @@ describe("RunSaver", () => {
     expect(again.tab).toBe(saver.tab);
     const found = await again.load(again.tab);
     expect(found.moment).toEqual(content.moment);
-    expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, hash: "same" });
+    expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, history: "same" });
     // The open run is not listed among the saved runs.
     expect((await again.listOtherRuns()).map(({ id }) => id)).not.toContain(again.tab);
   });
@@ -68,7 +68,7 @@ describe("RunSaver", () => {
 
     const reloaded = await createHeadlessPage();
     const found = await (await RunSaver.open(reloaded, true, tab)).load(saver.tab);
-    expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, hash: "same" });
+    expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, history: "same" });
     expect((await pauseAndCaptureRun(reloaded)).content).toEqual(content);
     expect(reloaded.frames.latest).toMatchObject({ virtualNow: seconds(3), extent: { end: seconds(8) } });
   });

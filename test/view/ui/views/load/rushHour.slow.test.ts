@@ -118,7 +118,7 @@ it("reopens a saved run with a cure at the same hash", async () => {
   await storyAt(7);
   const saved = parseRunDocument(serializeRunDocument(await captureOpenRun(page)));
   if (!saved.ok) throw new Error("The saved run cannot be read.");
-  expect(await openRunContent(page, saved.content, true)).toEqual({ isOpen: true, hash: "same" });
+  expect(await openRunContent(page, saved.content, true)).toEqual({ isOpen: true, history: "same" });
 });
 
 it.each([

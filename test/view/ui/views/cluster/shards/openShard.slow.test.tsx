@@ -188,7 +188,7 @@ it("reopens a link at the same event, with its shard", async () => {
   const { runHash } = await page.session.pull();
   await vi.waitFor(() => expect(page.frames.latest?.runHash).toBe(runHash));
   const other = await createHeadlessPage();
-  expect(await openRunContent(other, await captureOpenRun(page), true)).toEqual({ isOpen: true, hash: "same" });
+  expect(await openRunContent(other, await captureOpenRun(page), true)).toEqual({ isOpen: true, history: "same" });
   expect(other.store.getState().shard).toBe(1);
 });
 

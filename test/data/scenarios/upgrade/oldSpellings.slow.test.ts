@@ -1,18 +1,18 @@
 // Both spellings of a name give the same run, in every place where a user can type the name.
 import { describe, expect, it } from "vitest";
-import { assertDefined } from "../../../src/base/assert.ts";
-import { seconds } from "../../../src/base/units.ts";
-import { applySweptSettings, expandCombinations } from "../../../src/cli/experiments/parameterSweep.ts";
-import { runScenario } from "../../../src/cli/headless.ts";
-import { parseScenario, run } from "../../../src/cli/library.ts";
-import { parseRunDocument } from "../../../src/data/link/runDocument.ts";
-import { runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
-import { compileWhatIfActions } from "../../../src/data/scenarios/lessons/lessonButtons.ts";
-import { puzzleToFile } from "../../../src/data/scenarios/lessons/puzzleFile.ts";
-import { substituteWhatIfValues } from "../../../src/data/scenarios/lessons/whatIfCombinations.ts";
-import { compileScenario, type Scenario, type ScenarioResult } from "../../../src/data/scenarios/scenario.ts";
-import { buildJsonSchema, type ScenarioFile } from "../../../src/data/scenarios/schema.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { assertDefined } from "../../../../src/base/assert.ts";
+import { seconds } from "../../../../src/base/units.ts";
+import { applySweptSettings, expandCombinations } from "../../../../src/cli/experiments/parameterSweep.ts";
+import { runScenario } from "../../../../src/cli/headless.ts";
+import { parseScenario, run } from "../../../../src/cli/library.ts";
+import { parseRunDocument } from "../../../../src/data/link/runDocument.ts";
+import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
+import { compileWhatIfActions } from "../../../../src/data/scenarios/lessons/lessonButtons.ts";
+import { puzzleToFile } from "../../../../src/data/scenarios/lessons/puzzleFile.ts";
+import { substituteWhatIfValues } from "../../../../src/data/scenarios/lessons/whatIfCombinations.ts";
+import { compileScenario, type Scenario, type ScenarioResult } from "../../../../src/data/scenarios/scenario.ts";
+import { buildJsonSchema, type ScenarioFile } from "../../../../src/data/scenarios/schema.ts";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 
 const OLD_NAMES = {
   min: "least",
@@ -190,7 +190,7 @@ describe.each(OPTION_PLACES)("$name in $path", ({ name, path, values: [value, ot
   });
 
   it("corrects a misspelling", () => {
-    expect(() => parse(build({ [`${name}s`]: value }))).toThrow(`Did you mean "${name}"?`);
+    expect(() => parse(build({ [name]: value, [`${name}s`]: value }))).toThrow(`Did you mean "${name}"?`);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Finds objects in unchecked JSON by a pattern such as `scenes.*.ask`, where `*` is any key or position. */
 
-import { isRecord } from "../../base/equality.ts";
-import type { JsonPath } from "../scenarios/validation/scenarioProblem.ts";
+import { isRecord } from "../../../base/equality.ts";
+import type { JsonPath } from "../validation/scenarioProblem.ts";
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 

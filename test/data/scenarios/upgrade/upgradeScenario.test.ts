@@ -1,20 +1,20 @@
 // A document of any release is upgraded to today's format, with the values that it implied and without deleted options.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
-import { applySweptSettings, expandCombinations } from "../../../src/cli/experiments/parameterSweep.ts";
-import { parseScenario, run } from "../../../src/cli/library.ts";
-import { withOption } from "../../../src/data/scenarios/config/optionPaths.ts";
-import { upgradeRunDocument, upgradeScenario } from "../../../src/data/upgrade/upgradeScenario.ts";
-import { millis, seconds, ZERO } from "../../../src/base/units.ts";
-import type { RunContent } from "../../../src/data/link/runContent.ts";
-import { parseRunDocument, serializeRunDocument } from "../../../src/data/link/runDocument.ts";
-import { runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
-import { parseScenarioText } from "../../../src/data/scenarios/parsing/scenarioText.ts";
-import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
-import { MODEL_VERSION, type WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
-import { DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
-import { compileTestScenario as scenarioFrom } from "../../cli/scenarioHelpers.ts";
+import { buildDrillClusters } from "../../../../src/cli/drill/drillColumns.ts";
+import { applySweptSettings, expandCombinations } from "../../../../src/cli/experiments/parameterSweep.ts";
+import { parseScenario, run } from "../../../../src/cli/library.ts";
+import { withOption } from "../../../../src/data/scenarios/config/optionPaths.ts";
+import { upgradeRunDocument, upgradeScenario } from "../../../../src/data/scenarios/upgrade/upgradeScenario.ts";
+import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
+import type { RunContent } from "../../../../src/data/link/runContent.ts";
+import { parseRunDocument, serializeRunDocument } from "../../../../src/data/link/runDocument.ts";
+import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
+import { parseScenarioText } from "../../../../src/data/scenarios/parsing/scenarioText.ts";
+import { checkScenario, compileScenario } from "../../../../src/data/scenarios/scenario.ts";
+import { MODEL_VERSION, type WorkloadConfig } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
+import { compileTestScenario as scenarioFrom } from "../../../cli/scenarioHelpers.ts";
 
 const now = {
   dealing: "each",
@@ -32,7 +32,7 @@ const before = {
 
 /** A document of this model that relies on the workload's defaults. */
 function asScriptedLink(model: number): string {
-  const omitted = ["embedding", "hedgeAfter", "findLeaderAfter"];
+  const omitted = ["dealing", "embedding", "hedgeAfter", "findLeaderAfter", "silence"];
   const document = { ...JSON.parse(serializeRunDocument(contentOf())), model };
   return JSON.stringify(document, (key, value: unknown) => (omitted.includes(key) ? undefined : value));
 }
@@ -172,13 +172,20 @@ describe.each([
   it("is dropped, with a warning only if a hand-written file asks for the deleted behaviour", () => {
     expect(checkScenario(withOption(plain, option, kept))).toEqual({ ok: true, value: plain, warnings: [] });
     expect(checkScenario(withOption(plain, option, gone))).toEqual({ ok: true, value: plain, warnings: [warning] });
-    expect(checkScenario({ ...withOption(plain, option, gone), inclusive: true })).toMatchObject({ warnings: [] });
+    expect(checkScenario({ ...withOption(plain, option, gone), inclusive: true, events: 9 })).toMatchObject({
+      warnings: [],
+    });
+    expect(checkScenario({ ...withOption(plain, option, gone), inclusive: true })).toMatchObject({
+      warnings: [warning],
+    });
     expect(readRun(12, withOption(plain, option, gone)).inputs).toEqual(readRun(12, plain).inputs);
   });
 
   it("is accepted by --set, with the same warning", () => {
-    const results = expandCombinations([`${option}=${kept},${gone}`], 2).map((set) => applySweptSettings(plain, set));
-    expect(results).toEqual([[], [warning]].map((warnings) => ({ ok: true, value: plain, warnings })));
+    const results = expandCombinations([`${option}=${kept},${gone},null`], 3).map((set) =>
+      applySweptSettings(plain, set),
+    );
+    expect(results).toEqual([[], [warning], []].map((warnings) => ({ ok: true, value: plain, warnings })));
   });
 
   it("is refused with any other value", () => {

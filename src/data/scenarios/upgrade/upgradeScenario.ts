@@ -3,9 +3,9 @@
  * deleted options, and writes out the values that an old document implied. No other module knows these names.
  */
 
-import { isRecord } from "../../base/equality.ts";
-import { workloadRates } from "../scenarios/config/defaults.ts";
-import { formatScenarioProblem, type JsonPath, problemAt, valueAt } from "../scenarios/validation/scenarioProblem.ts";
+import { isRecord } from "../../../base/equality.ts";
+import { workloadRates } from "../config/defaults.ts";
+import { formatScenarioProblem, type JsonPath, problemAt, valueAt } from "../validation/scenarioProblem.ts";
 import { type JsonObject, matchesPattern, updateObjectsAt } from "./jsonPatterns.ts";
 
 /** Every place in a scenario that holds an action. */
@@ -141,10 +141,10 @@ function warnAboutDeletedOptions(file: JsonObject): readonly string[] {
     .map(([option, { kept }]) => `${option}: no longer has an effect. Every run behaves as with "${kept}". Remove it.`);
 }
 
-/** True if the upgrade drops this value at this path. */
+/** True if the upgrade drops this value at this path. With `null`, `--set` removes an option. */
 export function isDeletedOption(path: JsonPath, value: unknown): boolean {
   const values = DELETED_OPTIONS.get(path.join("."));
-  return values !== undefined && (value === values.kept || value === values.gone);
+  return values !== undefined && (value === values.kept || value === values.gone || value === null);
 }
 
 /** Today's spelling of an option's dotted path, as in `--set workload.maxOpen=4`. */
@@ -167,15 +167,13 @@ export function upgradeScenario(file: unknown, linkModel?: number): UpgradeResul
   const current = withoutDeletedOptions(withCurrentNames(file, problems));
   const [problem] = problems;
   if (problem !== undefined) return { ok: false, problem };
-  // Only the page writes `inclusive`. It spelled out every option that it knew, so an omitted one is newer than the file.
+  // The page wrote every option into its runs and lessons, so their author did not ask for a deleted one.
+  const isExported = file.model === undefined && file.inclusive === true && (file.events ?? file.scenes) !== undefined;
+  const warnings = isExported ? [] : warnAboutDeletedOptions(file);
+  // Only the page writes `inclusive`, so an option that such a file omits is newer than the file.
   if (linkModel === undefined && file.model === undefined && file.inclusive === true)
-    return {
-      ok: true,
-      value: { ...withOldestDefaults(current), model: LAST_MODEL_WITH_UNNAMED_EXPORTS },
-      warnings: [],
-    };
-  const value = withImpliedValues(current, linkModel ?? file.model);
-  return { ok: true, value, warnings: warnAboutDeletedOptions(file) };
+    return { ok: true, value: { ...withOldestDefaults(current), model: LAST_MODEL_WITH_UNNAMED_EXPORTS }, warnings };
+  return { ok: true, value: withImpliedValues(current, linkModel ?? file.model), warnings };
 }
 
 /** Upgrades the sections of a drill link. A drill names a preset to get today's version of it, so no old one is implied. */
