@@ -12,8 +12,8 @@ import {
 } from "../data/scenarios/parsing/validators.ts";
 import { checkScenario, type ScenarioResult } from "../data/scenarios/scenario.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION } from "../data/scenarios/schema.ts";
-import { formatScenarioProblem, problemFromZodIssues } from "../data/scenarios/validation/scenarioProblem.ts";
 import { upgradeDrillSetup } from "../data/scenarios/upgrade/upgradeScenario.ts";
+import { formatScenarioProblem, problemFromZodIssues } from "../data/scenarios/validation/scenarioProblem.ts";
 import { MODEL_VERSION } from "../model/protocol/config/config.ts";
 import { setupOfScenario } from "./clusterSetup.ts";
 import { MAX_DRILL_CLUSTERS } from "./drillPlan.ts";

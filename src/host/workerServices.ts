@@ -3,12 +3,12 @@ import { openComparison } from "./compareClient.ts";
 import { openTrialPool } from "./drillClient.ts";
 import { embeddingService, readFileInWorker } from "./fileReaderClient.ts";
 import {
+  computeHashInWorker,
   judgePuzzleInWorker,
   measureExercisesInWorker,
   measureShardingInWorker,
   planInWorker,
   planManyInWorker,
-  computeHashInWorker,
 } from "./planClient.ts";
 
 export const workerServices = {

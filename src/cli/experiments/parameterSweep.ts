@@ -6,9 +6,9 @@ import { listSettingNames } from "../../data/scenarios/databases/settingNames.ts
 import { AssignmentError, findSettingName } from "../../data/scenarios/databases/settingOverrides.ts";
 import type { CheckedScenario } from "../../data/scenarios/scenario.ts";
 import { formatJsonSchema, type ScenarioFile } from "../../data/scenarios/schema.ts";
+import { isDeletedOption, upgradeOptionPath } from "../../data/scenarios/upgrade/upgradeScenario.ts";
 import { formatSuggestion, suggestWord } from "../../data/scenarios/validation/didYouMean.ts";
 import { findSynonym } from "../../data/scenarios/validation/synonyms.ts";
-import { isDeletedOption, upgradeOptionPath } from "../../data/scenarios/upgrade/upgradeScenario.ts";
 import { InputError } from "../exit.ts";
 import { invalidFlagError } from "../flags.ts";
 

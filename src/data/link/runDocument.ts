@@ -25,8 +25,8 @@ import {
 import { durationCodec } from "../scenarios/parsing/valueCodecs.ts";
 import { checkScenarioSemantics, type ScenarioResult } from "../scenarios/scenario.ts";
 import { type ScenarioFile, scenarioFileSchema } from "../scenarios/schema.ts";
-import { formatScenarioProblem, problemFromZodIssues } from "../scenarios/validation/scenarioProblem.ts";
 import { upgradeRunDocument } from "../scenarios/upgrade/upgradeScenario.ts";
+import { formatScenarioProblem, problemFromZodIssues } from "../scenarios/validation/scenarioProblem.ts";
 import { markLegacyScript } from "./legacyScript.ts";
 import {
   type LinkResult,

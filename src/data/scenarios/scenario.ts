@@ -15,7 +15,6 @@ import type { LessonMetadata, Scene } from "../../model/protocol/lessons/lessonS
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import type { RunMoment } from "../../model/protocol/session.ts";
 import { parseDuration, serializeDuration } from "../formats/duration.ts";
-import { upgradeScenario } from "./upgrade/upgradeScenario.ts";
 import { defaultToProcessCrashes } from "./actions/actionSchema.ts";
 import { actionsToCommands } from "./actions/actionsToCommands.ts";
 import { buildRunConfig } from "./config/buildConfig.ts";
@@ -29,6 +28,7 @@ import type { ParsedWithWarnings } from "./parsing/lenientJson.ts";
 import { describeMissingDataFile, findMissingDataFile } from "./requiredDataFile.ts";
 import { decodeRequirements } from "./requirements.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, scenarioFileSchema as schema } from "./schema.ts";
+import { upgradeScenario } from "./upgrade/upgradeScenario.ts";
 import { crossValidateScenario } from "./validation/crossValidation.ts";
 import { formatScenarioProblem, problemFromZodIssues, valueAt } from "./validation/scenarioProblem.ts";
 import { scenarioWarnings } from "./validation/warnings.ts";

@@ -9,12 +9,12 @@ import { openComparison } from "../../../src/host/compareClient.ts";
 import { openTrialPool } from "../../../src/host/drillClient.ts";
 import { embeddingService, readFileInWorker } from "../../../src/host/fileReaderClient.ts";
 import {
+  computeHashInWorker,
   judgePuzzleInWorker,
   measureExercisesInWorker,
   measureShardingInWorker,
   planInWorker,
   planManyInWorker,
-  computeHashInWorker,
 } from "../../../src/host/planClient.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";

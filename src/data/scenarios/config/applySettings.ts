@@ -1,12 +1,12 @@
 /** Applies assignments such as `cluster.writeQuorum=2` or `ttl=20` to a scenario, for `--set` and for the drill's suggestions. */
 import { replicaIds } from "../../../base/ids.ts";
 import { DEFAULT_SHARDS, machineName, spreadOverZones } from "../../../model/protocol/shards/shards.ts";
-import { upgradeOptionPath } from "../upgrade/upgradeScenario.ts";
 import { expandSettings } from "../databases/databaseSettings.ts";
 import { expandPreset } from "../databases/presetOptions.ts";
 import { AssignmentError, splitKey, yieldToFlags } from "../databases/settingOverrides.ts";
 import { type CheckedScenario, checkScenario } from "../scenario.ts";
 import type { ScenarioFile } from "../schema.ts";
+import { upgradeOptionPath } from "../upgrade/upgradeScenario.ts";
 import { readOption } from "./optionPaths.ts";
 
 /** A scenario option and one value to try. */

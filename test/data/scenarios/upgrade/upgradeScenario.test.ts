@@ -1,17 +1,17 @@
 // A document of any release is upgraded to today's format, with the values that it implied and without deleted options.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../../src/cli/drill/drillColumns.ts";
 import { applySweptSettings, expandCombinations } from "../../../../src/cli/experiments/parameterSweep.ts";
 import { parseScenario, run } from "../../../../src/cli/library.ts";
-import { withOption } from "../../../../src/data/scenarios/config/optionPaths.ts";
-import { upgradeRunDocument, upgradeScenario } from "../../../../src/data/scenarios/upgrade/upgradeScenario.ts";
-import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import type { RunContent } from "../../../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../src/data/link/runDocument.ts";
+import { withOption } from "../../../../src/data/scenarios/config/optionPaths.ts";
 import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
 import { parseScenarioText } from "../../../../src/data/scenarios/parsing/scenarioText.ts";
 import { checkScenario, compileScenario } from "../../../../src/data/scenarios/scenario.ts";
+import { upgradeRunDocument, upgradeScenario } from "../../../../src/data/scenarios/upgrade/upgradeScenario.ts";
 import { MODEL_VERSION, type WorkloadConfig } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { compileTestScenario as scenarioFrom } from "../../../cli/scenarioHelpers.ts";
@@ -246,7 +246,7 @@ it("refuses a file from a newer model", () => {
   expect(problemOf({ model: MODEL_VERSION + 1, newOption: 1 })).toMatch(/^model: .* Update Replicascope\.$/);
 });
 
-it("never throws, leaves its input alone, and changes nothing the second time", () => {
+it("never throws, leaves its input alone, and changes nothing the second time", async () => {
   const keys = ["workload", "cluster", "shards", "actions", "require", "do", "maxOpen", "least", "dataset", "run"];
   const leaf = fc.constantFrom(null, true, 6, 11, "gameDay", "crash", "together");
   const { value } = fc.letrec((tie) => ({
@@ -261,5 +261,5 @@ it("never throws, leaves its input alone, and changes nothing the second time", 
     }
     expect(JSON.stringify(json)).toBe(text);
   });
-  fc.assert(property, { seed: 13, numRuns: 300 });
+  await fc.assert(property, { seed: 13, numRuns: 300 });
 });

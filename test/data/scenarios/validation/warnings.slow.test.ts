@@ -1,8 +1,8 @@
 // Misleading scenarios produce warnings, and others do not.
 import { beforeAll, describe, expect, it } from "vitest";
-import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { RULE_NAMES } from "../../../../src/data/scenarios/parsing/modelNames.ts";
 import type { Rules } from "../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_RULES } from "../../../../src/model/protocol/config/defaults.ts";
 import { runParts } from "./warningsHelpers.ts";
 

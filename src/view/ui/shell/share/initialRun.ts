@@ -18,6 +18,7 @@ import { getHistoryAutosaveId, getPreviousAutosaveId } from "../../../storage/ta
 import type { LoadedLesson } from "../../../store/lessons/lessonState.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
+import { notifyAboutOlderFile } from "../../files/scenarios/olderFileNotice.ts";
 import { checkDisplayLimits } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { listParamsExceptView } from "../../shared/browser/viewAddress.ts";
@@ -27,7 +28,6 @@ import { deserializeLesson } from "../../teaching/lessons/lessonSerialization.ts
 import { resumePresenting } from "../../teaching/presenter/presentationLifecycle.ts";
 import { loadInterruptedLecture } from "../../teaching/presenter/savedLecture.ts";
 import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLink.ts";
-import { notifyAboutOlderFile } from "../../files/scenarios/olderFileNotice.ts";
 import { describeSharedRun, notifyAboutRestoredRun } from "./historyNotice.ts";
 import { installFileDrop } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";

@@ -3,6 +3,7 @@
 import type { ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
+import { notifyAboutOlderFile } from "../../files/scenarios/olderFileNotice.ts";
 import {
   loadWordVectorsIfNeeded,
   parseScenarioRun,
@@ -10,7 +11,6 @@ import {
 } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
-import { notifyAboutOlderFile } from "../../files/scenarios/olderFileNotice.ts";
 
 /** Opens the run in a scenario file, after asking for vectors that it needs. After an error the open run stays. */
 export async function openScenario(

@@ -8,8 +8,8 @@ import { linkFragment, readLink } from "../../../../../src/data/link/link.ts";
 import type { RunContent } from "../../../../../src/data/link/runContent.ts";
 import { defaultInputs } from "../../../../../src/host/firstRun.ts";
 import { parseScenarioRun, runToScenarioText } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
-import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { describeSharedRun } from "../../../../../src/view/ui/shell/share/historyNotice.ts";
+import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { caseCount } from "../../../../support/cases.ts";
 import { createHeadlessPage as aPage, type HeadlessPage as Page } from "../../../../support/headlessPage.ts";
 

@@ -3,9 +3,8 @@
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
-import { toInitialRunContent } from "../../../../../src/view/ui/teaching/lessons/lessonSerialization.ts";
 import { readLink } from "../../../../../src/data/link/link.ts";
+import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
 import { contentFromLink } from "../../../../../src/data/link/sharing.ts";
 import { findPuzzleFile, puzzleNames } from "../../../../../src/data/puzzles/puzzles.ts";
 import { createKillCommand } from "../../../../../src/model/protocol/commands.ts";
@@ -15,6 +14,7 @@ import { endScript } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { parseScenarioRun } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
 import { openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";
 import { parseUrlQuery } from "../../../../../src/view/ui/shell/share/urlQuery.ts";
+import { toInitialRunContent } from "../../../../../src/view/ui/teaching/lessons/lessonSerialization.ts";
 import { buildPuzzleLink, deserializePuzzle } from "../../../../../src/view/ui/teaching/puzzle/puzzleLoading.ts";
 import { formatGoalMetric } from "../../../../../src/view/ui/teaching/puzzle/puzzleText.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
