@@ -26,7 +26,7 @@ function doneMark(p, title) {
 
 /** Maps patterns for the texts of earlier releases to patterns for today's texts. */
 const reworded = {
-  "” runs": "” is running",
+  "” runs": "” is running|”\\. It was made with an older model",
   "” runs\\.": "” is running[.,]|^Started “.*”\\.",
   "2 AM: the primary dies” runs": "Data loss after failover” is running|2 AM: the primary dies” is running",
   "The usual run with seed 7": "Started the default run with seed 7",
