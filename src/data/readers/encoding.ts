@@ -19,14 +19,20 @@ function createDecoder(bytes: Uint8Array, encoding: string | undefined): TextDec
   }
 }
 
+/** True if about every other byte is a control character. Real tabs and line breaks fall on both even and odd offsets. */
+function hasAlternatingControls(bytes: Uint8Array): boolean {
+  const imbalance = bytes.reduce((sum, byte, offset) => (byte < SPACE ? sum + (-1) ** offset : sum), 0);
+  return Math.abs(imbalance) * 4 > bytes.length;
+}
+
 /** True if the first bytes are no text: they have many control characters, or some among invalid UTF-8. */
 export function isBinary(bytes: Uint8Array, encoding: string | undefined, kind: "vectors" | "texts"): boolean {
   if (getBOMEncoding(bytes) !== null || createDecoder(bytes, encoding).encoding.startsWith("utf-16")) return false;
   const head = bytes.subarray(0, SNIFF_BYTES);
-  if (!head.some((byte) => byte < TAB)) return false;
-  // Any lines would pass as texts, even garbled ones, so tabs and the control characters after them count too.
-  const limit = kind === "texts" ? SPACE : TAB;
-  const controlCount = head.filter((byte) => byte < limit).length;
+  const controlCount = head.filter((byte) => byte < TAB).length;
+  if (controlCount === 0) return false;
+  // Any lines would pass as texts, even garbled ones. The readers of vectors refuse those for their lack of numbers.
+  if (kind === "texts" && hasAlternatingControls(head)) return true;
   return controlCount * 4 > head.length || peekText(head).split("\ufffd").length > 3;
 }
 
@@ -47,13 +53,8 @@ export function toUtf8(
       if (!isUtf8) pieces.push(new TextEncoder().encode(piece));
     }
   } catch {
-    const name = decoder.encoding.toUpperCase();
-    // A byte order mark overrules the user's choice, so there is no use in asking for one.
-    const problem =
-      getBOMEncoding(bytes) === null
-        ? { message: `The file is not ${name} text.`, wantsEncoding: true }
-        : { message: `The file is marked as ${name} text, but has invalid characters: save it again as UTF-8.` };
-    return { ok: false, problem };
+    const message = `The file is not ${decoder.encoding.toUpperCase()} text.`;
+    return { ok: false, problem: { message, wantsEncoding: true } };
   }
   return { ok: true, text: isUtf8 ? bytes : concatBytes(pieces) };
 }

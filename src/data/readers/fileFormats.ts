@@ -1,5 +1,6 @@
 /** Selects a reader by the file's signature, or by its extension for formats that have none. */
 
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import { removeControlCharacters } from "../formats/controlCharacters.ts";
 import { arrowSheet } from "./arrow.ts";
 import { readBin, readVecs } from "./benchmarkFormats.ts";
@@ -107,6 +108,26 @@ function readDumpWithBytes(bytes: Uint8Array, problem: ReadProblem): Sheets {
   return readSqlDumpSheets(bytes) ?? rejectFile(problem.message, problem);
 }
 
+async function readTextFile<Result>(
+  bytes: Uint8Array,
+  extension: string,
+  choices: VectorReadOptions,
+  content: ContentReader<Result>,
+): Promise<Result> {
+  try {
+    const decoded = toUtf8(bytes, choices);
+    const sheets = decoded.ok
+      ? await content.findSheets(decoded.text, extension, choices)
+      : readDumpWithBytes(bytes, decoded.problem);
+    return await content.readSheets(sheets, choices);
+  } catch (error) {
+    // A byte order mark overrules the user's choice of an encoding, so there is no use in asking for one.
+    const markedEncoding = getBOMEncoding(bytes)?.toUpperCase();
+    if (markedEncoding === undefined || !(error instanceof VectorFileError && error.problem.wantsEncoding)) throw error;
+    rejectFile(`The file is marked as ${markedEncoding} text, but has invalid characters: save it again as UTF-8.`);
+  }
+}
+
 async function read<Result>(
   name: string,
   bytes: Uint8Array,
@@ -129,11 +150,7 @@ async function read<Result>(
     if (readerByExtension !== undefined) return readerByExtension(bytes, choices, content);
     return content.readSheets(readDumpWithBytes(bytes, { message: BINARY_PROBLEM }), choices);
   }
-  const decoded = toUtf8(bytes, choices);
-  const sheets = decoded.ok
-    ? await content.findSheets(decoded.text, extension, choices)
-    : readDumpWithBytes(bytes, decoded.problem);
-  return content.readSheets(sheets, choices);
+  return readTextFile(bytes, extension, choices, content);
 }
 
 /** Reads a file of any format. The result is a problem if the file is refused. */

@@ -121,6 +121,16 @@ function applyNamedColumns(trial: Trial, { textColumn = "", idColumn = "" }: Vec
   return header?.some((cell) => names.includes(cell)) ? { ...trial, header: trial.header ?? header } : trial;
 }
 
+/** Refuses a file whose titles or header are not UTF-8. For a sample, nothing else checks them. */
+function checkHeaderEncoding(bytes: Uint8Array, from: TextLine, { style, titles, header }: Trial): void {
+  const records: TextLine[] = [];
+  visitRecords(
+    scanFilledRecords(bytes, style, from),
+    (record) => !isBorder(bytes, record, style) && records.push(record) > titles,
+  );
+  for (const record of records.slice(0, titles + Number(header !== undefined))) decodeUtf8(bytes, record);
+}
+
 function describeLayout({ rows, titles, header, knownNames, width }: Trial): readonly string[] {
   const notes = rows.slice(0, titles).map((row) => `${quoteCell(row.join(" ").trim())} above the table is left out.`);
   if (header && knownNames < Math.min(2, width))
@@ -197,6 +207,7 @@ export function readProseSheet(file: Uint8Array, extension: string, choices: Vec
     { ...dialectTrial, ...(lacksHeader && findSpacelessHeader(dialectTrial.rows)) },
     choices,
   );
+  checkHeaderEncoding(bytes, from, trial);
   const { header, width, rows, titles } = trial;
   const body = rows.slice(titles + Number(header !== undefined));
   const sample = haveDecimalCommas(body) ? body.map((row) => row.map(withDecimalPoint)) : body;

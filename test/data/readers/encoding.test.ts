@@ -1,4 +1,5 @@
 // How the bytes of a data file become text.
+import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { readImportFile } from "../../../src/data/importing/importFile.ts";
 import { toUtf8 } from "../../../src/data/readers/encoding.ts";
@@ -49,13 +50,31 @@ describe("a file that is not UTF-8", () => {
     },
   );
 
-  it("needs no encoding if a byte order mark would overrule it", async () => {
-    const bytes = Buffer.from("\xef\xbb\xbfcaf\xe9\n", "latin1");
-    expect(await readImportFile("a.txt", bytes, {})).toEqual({
-      ok: false,
-      problem: { message: "The file is marked as UTF-8 text, but has invalid characters: save it again as UTF-8." },
-    });
-  });
+  it.each([undefined, "r\xe9ponse"])(
+    "needs an encoding for the header of a sample, with the column %s",
+    async (textColumn) => {
+      const rows = Array.from({ length: 20 }, (_, index) => `Is shop ${index} open?,It is open.`);
+      const bytes = Buffer.from(["question,r\xe9ponse", ...rows].join("\n"), "latin1");
+      const options = { sample: { first: 5 }, textColumn };
+      expect(await readImportFile("faq.csv", bytes, options)).toMatchObject(QUESTION);
+      expect(await readImportFile("faq.csv", bytes, { ...options, encoding: "windows-1252" })).toMatchObject({
+        ok: true,
+      });
+    },
+  );
+
+  it.each([undefined, { first: 5 }])(
+    "needs no encoding if a byte order mark would overrule it: sample %j",
+    async (sample) => {
+      const bytes = Buffer.from("\xef\xbb\xbfcaf\xe9\n", "latin1");
+      const refusal = {
+        ok: false,
+        problem: { message: "The file is marked as UTF-8 text, but has invalid characters: save it again as UTF-8." },
+      };
+      expect(await readImportFile("a.txt", bytes, { sample })).toEqual(refusal);
+      expect(await readImportFile("a.txt.gz", gzipSync(bytes), { sample })).toEqual(refusal);
+    },
+  );
 
   // The Thai and Hindi texts in UTF-16 are valid UTF-8 too, and have few zeros.
   it.each([
@@ -74,9 +93,12 @@ describe("a file that is not UTF-8", () => {
   });
 });
 
-it("reads texts that end in a zero, as fixed-width exports leave them", async () => {
-  const bytes = Buffer.from("question,answer\nIs it open?,All day\0\nCan I pay by card?,At the desk\0\n");
-  expect(await readImportFile("faq.csv", bytes, {})).toMatchObject({ textFile: { ids: ["0", "1"] } });
+it.each([
+  ["faq.csv", "question,answer\nIs it open?,All day\0\nCan I pay by card?,At the desk\0\n"],
+  ["faq.tsv", ["question\tanswer", "Open?\tYes\0", "Card?\tNo\0", ""].join(`${"\t".repeat(8)}\n`)],
+  ["words.txt", "pear\0\r\nplum\r\n"],
+])("reads texts that end in a zero, as fixed-width exports leave them: %s", async (name, text) => {
+  expect(await readImportFile(name, Buffer.from(text), {})).toMatchObject({ textFile: { ids: ["0", "1"] } });
 });
 
 describe("a file from Save with vectors that an editor saved again", () => {
