@@ -167,13 +167,12 @@ export function upgradeScenario(file: unknown, linkModel?: number): UpgradeResul
   const current = withoutDeletedOptions(withCurrentNames(file, problems));
   const [problem] = problems;
   if (problem !== undefined) return { ok: false, problem };
-  // The page wrote every option into its runs and lessons, so their author did not ask for a deleted one.
-  const isExported = file.model === undefined && file.inclusive === true && (file.events ?? file.scenes) !== undefined;
-  const warnings = isExported ? [] : warnAboutDeletedOptions(file);
   // Only the page writes `inclusive`, so an option that such a file omits is newer than the file.
-  if (linkModel === undefined && file.model === undefined && file.inclusive === true)
-    return { ok: true, value: { ...withOldestDefaults(current), model: LAST_MODEL_WITH_UNNAMED_EXPORTS }, warnings };
-  return { ok: true, value: withImpliedValues(current, linkModel ?? file.model), warnings };
+  const isUnnamedExport = linkModel === undefined && file.model === undefined && file.inclusive === true;
+  const named = isUnnamedExport ? { ...withOldestDefaults(current), model: LAST_MODEL_WITH_UNNAMED_EXPORTS } : current;
+  // The page wrote every option into its runs and lessons, so their author did not ask for a deleted one.
+  const warnings = isUnnamedExport && (file.events ?? file.scenes) !== undefined ? [] : warnAboutDeletedOptions(file);
+  return { ok: true, value: withImpliedValues(named, linkModel ?? named.model), warnings };
 }
 
 /** Upgrades the sections of a drill link. A drill names a preset to get today's version of it, so no old one is implied. */
