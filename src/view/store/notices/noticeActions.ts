@@ -17,6 +17,9 @@ export const noticeActions = {
   notifyUntilDismissed: (state, text: string): StateChange => ({
     notice: { ...notify(state, text).notice, isSticky: true },
   }),
+  notifyInFull: (state, text: string, action: Notice["action"]): StateChange => ({
+    notice: { ...notify(state, text, action).notice, isShownInFull: true },
+  }),
   /** Says once for each run that its script goes on after the user's command. */
   notifyThatScriptContinues: (state, runId: number | undefined): StateChange =>
     runId === state.scriptNoticeRunId

@@ -9,6 +9,8 @@ export interface Notice {
   readonly action: "undo" | "redo" | "endScript" | undefined;
   /** True when the message stays until it is dismissed or replaced. Otherwise it disappears by itself. */
   readonly isSticky: boolean;
+  /** Set if every sentence matters, so that a small viewport does not shorten the message. */
+  readonly isShownInFull?: true;
 }
 
 /** Real time in milliseconds after which a notice disappears. */

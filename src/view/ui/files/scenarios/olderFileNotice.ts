@@ -20,12 +20,12 @@ export async function notifyAboutOlderFile(services: AppServices, scenario: Load
   if (scenario?.olderEnd === undefined) return;
   const { name, inputs, olderEnd } = scenario;
   const match = await notifyOnError(services, () => compareOlderFile(services, inputs, olderEnd));
-  const { notice, notify, notifyUntilDismissed, scenario: openScenario } = services.store.getState();
+  const { notice, notifyInFull, notifyUntilDismissed, scenario: openScenario } = services.store.getState();
   if (match === undefined || openScenario !== scenario) return;
   const change = describeHistoryChange(match, true);
   // Students in a lesson and the readers of an embedded run are told only of a known difference.
   const isForReaders = scenario.lesson !== undefined || isEmbedded(location.search);
   if (change === undefined || (match === "unknown" && isForReaders)) return;
   if (notice?.isSticky === true) notifyUntilDismissed(`${notice.text} ${change}`);
-  else notify(`Opened “${name}”. ${change}`, notice?.action);
+  else notifyInFull(`Opened “${name}”. ${change}`, notice?.action);
 }

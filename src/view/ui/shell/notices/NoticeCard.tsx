@@ -19,10 +19,11 @@ const NOTICE_ACTIONS = {
 
 /**
  * A notice that offers Undo says what was done, and then where the previous run is saved. A small viewport shows only
- * the first sentence.
+ * the first sentence, unless the notice asks to be shown in full.
  */
-function NoticeText({ notice: { text, action } }: { readonly notice: Notice }) {
-  const end = !useMediaQuery(LARGE_VIEWPORT) && action === "undo" ? text.search(/\. [A-Z]/) + 1 : 0;
+function NoticeText({ notice: { text, action, isShownInFull } }: { readonly notice: Notice }) {
+  const isShortened = !useMediaQuery(LARGE_VIEWPORT) && action === "undo" && !isShownInFull;
+  const end = isShortened ? text.search(/\. [A-Z]/) + 1 : 0;
   if (end === 0) return <p>{text}</p>;
   return (
     <p>

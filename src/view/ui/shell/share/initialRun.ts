@@ -78,7 +78,7 @@ async function openLink(services: AppServices, fragment: string, isNew: boolean)
   const opened = await notifyOnError(services, () => openRunContent(services, link.content, isNew));
   if (opened?.isOpen !== true) return false;
   const notice = describeSharedRun(link.content, opened.history);
-  if (notice !== undefined) services.store.getState().notify(notice, isNew ? "undo" : undefined);
+  if (notice !== undefined) services.store.getState().notifyInFull(notice, isNew ? "undo" : undefined);
   return true;
 }
 

@@ -13,7 +13,7 @@ export async function openSavedRun(
   { id, name }: Pick<StoredRunSummary, "id" | "name">,
   isNew: boolean,
 ): Promise<void> {
-  const { notify } = services.store.getState();
+  const { notify, notifyInFull } = services.store.getState();
   try {
     const content = await saver.load(id);
     if (isNew) await saver.autosave();
@@ -26,8 +26,9 @@ export async function openSavedRun(
     });
     if (!isOpen) return;
     if (!isNew) return notifyAboutRestoredRun(services, content, history);
-    const sentences = [`Opened “${name}”.`, describeStoredHistory(content, history), "Your previous run was saved."];
-    notify(sentences.filter((sentence) => sentence !== undefined).join(" "), "undo");
+    const change = describeStoredHistory(content, history);
+    if (change === undefined) notify(`Opened “${name}”. Your previous run was saved.`, "undo");
+    else notifyInFull(`Opened “${name}”. ${change}`, "undo");
   } catch (error) {
     if (!(error instanceof MissingVectorsError)) throw error;
     const resume = async () => {

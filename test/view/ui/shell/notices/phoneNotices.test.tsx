@@ -17,4 +17,13 @@ describe("a notice on a phone", () => {
     await user.click(screen.getByRole("button", { name: "Dismiss this message" }));
     expect(screen.queryByText("Started a new run.")).toBeNull();
   });
+
+  it("shows only its first sentence beside Undo, unless every sentence matters", async () => {
+    const { store } = await renderApp({ frame: healthyTrio, shows: "plain" });
+    const card = () => screen.getByRole("group", { name: "Message" });
+    act(() => store.getState().notify("Opened a run. Your run is kept.", "undo"));
+    expect(card().querySelector("p .sr-only")?.textContent).toBe(" Your run is kept.");
+    act(() => store.getState().notifyInFull("Opened a run. Its history differs.", "undo"));
+    expect(card().querySelector("p")?.innerHTML).toBe("Opened a run. Its history differs.");
+  });
 });

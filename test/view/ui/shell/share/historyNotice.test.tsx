@@ -24,7 +24,7 @@ async function pageWithSavedRun(link: string, id: string) {
   const open = async (isNew: boolean) => {
     page.store.getState().dismissNotice();
     await openSavedRun(page, saver, { id, name: "Old" }, isNew);
-    return page.store.getState().notice?.text;
+    return page.store.getState().notice;
   };
   return { saver, open };
 }
@@ -32,9 +32,14 @@ async function pageWithSavedRun(link: string, id: string) {
 describe("a saved run of an older model", () => {
   it("says after a reload that its history has changed, and not after the next reload", async () => {
     const { saver, open } = await pageWithSavedRun(changed.link, "changed");
-    expect(await open(false)).toBe(`Your previous run is open again. ${DIFFERS}`);
+    expect((await open(false))?.text).toBe(`Your previous run is open again. ${DIFFERS}`);
     await saver.autosave();
     expect(await open(false)).toBeUndefined();
+  });
+
+  it("says in full that its history has changed when it is opened from the list", async () => {
+    const { open } = await pageWithSavedRun(changed.link, "listed");
+    expect(await open(true)).toMatchObject({ text: `Opened “Old”. ${DIFFERS}`, action: "undo", isShownInFull: true });
   });
 
   it("says nothing if its history is the same", async () => {
@@ -51,7 +56,7 @@ describe("an exported file", () => {
 
   it("says that its history has changed, and still offers Undo", async () => {
     const notice = await noticeAfterOpening({ ...JSON.parse(changed.file), hash: changed.runHash });
-    expect(notice).toMatchObject({ text: `Opened “old.json”. ${DIFFERS}`, action: "undo" });
+    expect(notice).toMatchObject({ text: `Opened “old.json”. ${DIFFERS}`, action: "undo", isShownInFull: true });
   });
 
   it("says that it cannot be compared if it has no hash", async () => {
