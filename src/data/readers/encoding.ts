@@ -21,8 +21,9 @@ function createDecoder(bytes: Uint8Array, encoding: string | undefined): TextDec
 
 /** True if about every other byte is a control character. Real tabs and line breaks fall on both even and odd offsets. */
 function hasAlternatingControls(bytes: Uint8Array): boolean {
-  const imbalance = bytes.reduce((sum, byte, offset) => (byte < SPACE ? sum + (-1) ** offset : sum), 0);
-  return Math.abs(imbalance) * 4 > bytes.length;
+  const countControls = (parity: number): number =>
+    bytes.filter((byte, offset) => byte < SPACE && offset % 2 === parity).length;
+  return Math.abs(countControls(0) - countControls(1)) * 4 > bytes.length;
 }
 
 /** True if the first bytes are no text: they have many control characters, or some among invalid UTF-8. */
