@@ -82,10 +82,8 @@ async function openFirstSession(): Promise<Startup> {
       finishOpening: (services) => opener.openRequestedContent(services, location),
     };
   }
-  const openUsual = async () => {
-    if (await session.open(defaultInputs(), FIRST_RUN_START_TIME)) await session.play();
-  };
-  return { session, finishOpening: (services) => opener.openInitialRun(services, first, openUsual) };
+  const fallback = { inputs: defaultInputs(), at: FIRST_RUN_START_TIME };
+  return { session, finishOpening: (services) => opener.openInitialRun(services, first, fallback) };
 }
 
 async function scheduleAutosave(services: AppServices): Promise<void> {
@@ -148,8 +146,8 @@ async function showDefaultRun(root: HTMLElement, session: PageSession): Promise<
   const screen = frames.latest === undefined ? undefined : showStartupScreen(root, frames);
   if (screen !== undefined) await waitForPaint();
   const retries = screen === undefined ? { maxAttempts: MAX_LOAD_ATTEMPTS } : { onMissing: screen.showLoadFailure };
-  const { mountPage, connectStore, workerServices } = await retryWithBackoff(importPage, retries);
-  const services = { session, frames, store: connectStore(session, frames, await startup.stop()), ...workerServices };
+  const { mountPage, connectSession, workerServices } = await retryWithBackoff(importPage, retries);
+  const services = { ...connectSession(session, frames, await startup.stop()), ...workerServices };
   await waitForFirstState(services.store);
   mountPage(root, services);
   screen?.end();
@@ -163,11 +161,10 @@ async function showRequestedRun(
   session: PageSession,
   finishOpening: FinishOpening,
 ): Promise<AppServices> {
-  const { mountPage, connectStore, workerServices } = await retryWithBackoff(importPage, {
+  const { mountPage, connectSession, workerServices } = await retryWithBackoff(importPage, {
     maxAttempts: MAX_LOAD_ATTEMPTS,
   });
-  const frames = new FrameSource();
-  const services = { session, frames, store: connectStore(session, frames), ...workerServices };
+  const services = { ...connectSession(session, new FrameSource()), ...workerServices };
   await waitForFirstState(services.store);
   const runOpened = notifyOnError(services, () => finishOpening(services));
   // Wait briefly for the requested run. If it takes longer, the UI shows its progress.

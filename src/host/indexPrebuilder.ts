@@ -10,7 +10,7 @@ import type { IndexProgress } from "../model/protocol/search/indexReports.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import type { RecordedOutcome } from "./sessionTypes.ts";
 
-/** Builds the index for `budget` wall-clock milliseconds. Returns undefined if no run is available. */
+/** Builds the index for `budget` wall-clock milliseconds. Returns undefined if the run has failed. */
 export type BuildSlice = (index: SearchIndexConfig, budget: number) => Promise<IndexProgress | undefined>;
 
 /** Milliseconds of real time for one slice of work. Frames are pulled between two slices. */
@@ -26,9 +26,8 @@ export class IndexPrebuilder {
   readonly #clock: RealClock;
   readonly #build: BuildSlice;
   readonly #resume: () => void;
-  /** Incremented on every start and cancellation. Only the latest build continues. */
-  #generation = 0;
-  #activeBuilds = 0;
+  #isOn = false;
+  #isCancelled = false;
   #progress: IndexProgress | undefined;
 
   /** `resume` is called when the run may continue playing. */
@@ -41,35 +40,32 @@ export class IndexPrebuilder {
 
   /** True while the run must wait for a build. */
   get isOn(): boolean {
-    return this.#activeBuilds > 0;
+    return this.#isOn;
   }
 
   cancel(): void {
-    this.#generation += 1;
+    this.#isCancelled = true;
   }
 
   /** Calls `execute`, which executes `command`. If the command sets a search index, that index is built first. */
   async buildBefore(command: UserCommand, execute: () => Promise<RecordedOutcome>): Promise<RecordedOutcome> {
     if (command.kind !== "setSearchIndex" || command.index === undefined) return await execute();
     const { index } = command;
-    this.#generation += 1;
-    const count = this.#generation;
-    this.#activeBuilds += 1;
+    this.#isOn = true;
+    this.#isCancelled = false;
     try {
       for (let isBuilt = false; !isBuilt;) {
-        if (count !== this.#generation) return CANCELLED_OUTCOME;
+        if (this.#isCancelled) return CANCELLED_OUTCOME;
         const progress = await this.#queue.enqueue(() => this.#build(index, SLICE_MS));
         this.#progress = progress;
         isBuilt = progress === undefined || progress.done === progress.total;
         if (!isBuilt) await yieldToOtherTasks(this.#clock);
       }
-      return count === this.#generation ? await execute() : CANCELLED_OUTCOME;
+      return this.#isCancelled ? CANCELLED_OUTCOME : await execute();
     } finally {
-      this.#activeBuilds -= 1;
-      if (this.#activeBuilds === 0) {
-        this.#progress = undefined;
-        this.#resume();
-      }
+      this.#isOn = false;
+      this.#progress = undefined;
+      this.#resume();
     }
   }
 

@@ -123,6 +123,7 @@ class WorkerSession implements PageSession {
   /** The time of the last frame or command. */
   #lastKnownTime = ZERO;
   #isPlaying = true;
+  #isFrozen = false;
   #rate = 1;
   #pendingCalls = 0;
   readonly #activityListeners = new Set<() => void>();
@@ -150,7 +151,8 @@ class WorkerSession implements PageSession {
     if (this.#isBroken()) {
       this.#thread = this.#newThread(inputs);
       await this.#callIfAlive((simulation) => simulation.session.setPlaybackRate(this.#rate));
-      if (!this.#isPlaying) await this.#callIfAlive((simulation) => simulation.session.pause());
+      await this.setFrozen(this.#isFrozen);
+      if (!this.#isPlaying) await this.pause();
     }
     const thread = this.#thread;
     const vectors = getImportedDigest(inputs);
@@ -162,6 +164,11 @@ class WorkerSession implements PageSession {
     this.#inputs = inputs;
     if (typeof to === "number") this.#lastKnownTime = to;
     return true;
+  }
+
+  setFrozen(isFrozen: boolean): Promise<void> {
+    this.#isFrozen = isFrozen;
+    return this.#callIfAlive((simulation) => simulation.session.setFrozen(isFrozen));
   }
 
   cancelOpening(): Promise<void> {
@@ -255,11 +262,11 @@ class WorkerSession implements PageSession {
     return this.#callIfAlive((simulation) => simulation.session.stepBack());
   }
 
-  async seekStep(direction: StepDirection, scope: StepScope, onlyIfPaused = false): Promise<SeekResult> {
-    if (!onlyIfPaused) this.#isPlaying = false;
+  async seekStep(direction: StepDirection, scope: StepScope): Promise<SeekResult> {
+    this.#isPlaying = false;
     return this.#isBroken()
       ? "given up"
-      : await this.#call((simulation) => simulation.session.seekStep(direction, scope, onlyIfPaused));
+      : await this.#call((simulation) => simulation.session.seekStep(direction, scope));
   }
 
   runTo(at: Micros): Promise<void> {

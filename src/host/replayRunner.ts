@@ -23,8 +23,6 @@ export class ReplayRunner {
   readonly #queue: SerialQueue;
   readonly #clock: RealClock;
   readonly #resume: () => void;
-  /** The most recently started job. The results of earlier jobs are discarded. */
-  #lastJob: ReplayJob | undefined;
   #inProgress: ReplayJob | undefined;
   #isClosed = false;
 
@@ -46,28 +44,24 @@ export class ReplayRunner {
     return this.#inProgress?.replay.indexProgress;
   }
 
-  /** Runs the job that `createJob` returns. Resolves to false if it is cancelled or superseded. */
-  async run(createJob: () => Promise<ReplayJob | undefined>): Promise<boolean> {
+  /** Runs the job that `createJob` returns. Resolves to false if it is cancelled. */
+  async run(createJob: () => Promise<ReplayJob>): Promise<boolean> {
     const job = await this.#queue.enqueue(async () => {
       const newJob = await createJob();
       // The session may have closed during planning.
-      if (newJob === undefined || this.#isClosed) return undefined;
-      this.#lastJob = newJob;
-      this.#inProgress = undefined;
+      if (this.#isClosed) return false;
       if (!this.#runSlice(newJob, FIRST_SLICE_MS)) {
         this.#inProgress = newJob;
         return newJob;
       }
       await newJob.applyResult();
-      return "arrived";
+      return true;
     });
-    if (job === "arrived") return true;
-    if (job === undefined) return false;
+    if (typeof job === "boolean") return job;
     try {
       if (!(await this.#finish(job))) return false;
       return await this.#queue.enqueue(async () => {
-        // Another job may have started and finished while this one was queued.
-        if (this.#lastJob !== job) return false;
+        if (this.#isClosed) return false;
         await job.applyResult();
         return true;
       });
@@ -76,7 +70,7 @@ export class ReplayRunner {
     }
   }
 
-  /** Runs the remaining slices. Returns false if the job is cancelled or superseded. */
+  /** Runs the remaining slices. Returns false if the job is cancelled. */
   async #finish(job: ReplayJob): Promise<boolean> {
     try {
       while (this.#inProgress === job) {
@@ -85,7 +79,7 @@ export class ReplayRunner {
       }
       return false;
     } finally {
-      if (this.#inProgress === job) this.#inProgress = undefined;
+      this.#inProgress = undefined;
     }
   }
 
@@ -96,7 +90,6 @@ export class ReplayRunner {
   /** Cancels the current job and refuses new ones. */
   close(): void {
     this.#isClosed = true;
-    this.#lastJob = undefined;
     this.cancel();
   }
 

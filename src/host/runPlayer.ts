@@ -117,20 +117,18 @@ export class RunPlayer {
     if (run.indexProgress !== undefined) this.#scheduleIdleWork();
   }
 
-  /** False for a playing run, even while it has to wait. */
-  get isPaused(): boolean {
-    return !this.#isPlaying;
-  }
-
   /** True if the run is paused, rather than waiting for an index, and no lesson or puzzle controls its time. */
   get isPausedFreely(): boolean {
     return !this.#isPlaying && this.limit === NEVER;
   }
 
+  /** A run that has to wait still counts as playing, because it goes on by itself. */
   status(): Pick<Frame, "isPlaying" | "playbackRate" | "actualRate" | "runError"> {
-    const isPlaying = this.#isMoving();
-    const actualRate = isPlaying ? this.#pacer.reachedRate(this.#clock.now(), this.#openRun?.run.at ?? ZERO) : 0;
-    return { isPlaying, playbackRate: this.#pacer.rate, actualRate, runError: this.#failure };
+    const isPlaying = this.#isPlaying && this.#failure === undefined;
+    const reachedRate = this.#owner.isSuspended()
+      ? this.rate
+      : this.#pacer.reachedRate(this.#clock.now(), this.#openRun?.run.at ?? ZERO);
+    return { isPlaying, playbackRate: this.rate, actualRate: isPlaying ? reachedRate : 0, runError: this.#failure };
   }
 
   /** Calls `work`. An exception stops the run and is reported in the next frame. */

@@ -82,10 +82,7 @@ export class HostedSession implements ControllableSession {
   readonly #queue = new SerialQueue();
   readonly #player: RunPlayer;
   readonly #replayRunner: ReplayRunner;
-  /** Counts seek requests, so that all but the latest can be skipped. */
-  #seeks = 0;
-  /** Counts requests to play, so that a step gives way even to one that still waits in the queue. */
-  #plays = 0;
+  #isFrozen = false;
   #runId: number;
   readonly #prebuilder: IndexPrebuilder;
   readonly #shardHosts: ShardHosts;
@@ -110,12 +107,12 @@ export class HostedSession implements ControllableSession {
     this.#datasets = parts;
     this.#clock = clock;
     this.#player = new RunPlayer(this.#queue, clock, {
-      isSuspended: () => this.#replayRunner.progress !== undefined || this.#prebuilder.isOn || this.#previews.isShown,
+      isSuspended: () =>
+        this.#isFrozen || this.#replayRunner.progress !== undefined || this.#prebuilder.isOn || this.#previews.isShown,
       onFailure: (run, replicaId) => this.#discardReplicas(run, replicaId),
     });
     this.#replayRunner = new ReplayRunner(this.#queue, clock, () => this.#player.beginPacing());
     const build: BuildSlice = async (index, budget) => {
-      if (this.#replayRunner.progress !== undefined) return undefined;
       const { run } = this.#player.requireRun();
       return await this.#player.guard(run, () => run.prepareIndex(index, budget));
     };
@@ -179,11 +176,8 @@ export class HostedSession implements ControllableSession {
   /** Pauses, runs the replay that `find` returns, and shows the result if the target was found. */
   async #seek(find: (navigator: RunNavigator, run: AnyHostedRun) => Replay, onShown?: () => void): Promise<SeekResult> {
     let result: SeekResult = "given up";
-    this.#seeks += 1;
-    const seek = this.#seeks;
     await this.#startReplay(async () => {
       const { run, navigator } = this.#player.requireRun();
-      if (seek !== this.#seeks) return undefined;
       this.#player.pause();
       await loadCheckpointCode();
       const replay = find(navigator, run);
@@ -204,25 +198,15 @@ export class HostedSession implements ControllableSession {
     if (run.totalEvents > 0) await this.seek({ totalEvents: totalEvents(run.totalEvents - 1) });
   }
 
-  async seekStep(direction: StepDirection, scope: StepScope, onlyIfPaused = false): Promise<SeekResult> {
+  async seekStep(direction: StepDirection, scope: StepScope): Promise<SeekResult> {
     this.#endPreview();
-    const [seeks, plays] = [this.#seeks, this.#plays];
-    const pausing = this.#queue.enqueue(async () => {
-      if (!onlyIfPaused) this.#player.pause();
-      return this.#player.isPaused;
-    });
-    const [stepper, isPaused] = await Promise.all([this.#loadStepper(), pausing]);
-    if (!isPaused) return "given up";
+    const [stepper] = await Promise.all([this.#loadStepper(), this.pause()]);
     const start = await this.#queue.enqueue(async () => ({
       shown: this.#captureMoment(),
       position: capturePosition(this.#player.requireRun().run),
     }));
     const { timeline } = await this.#player.requireRun().navigator.loadCheckpointer();
     const plan = await stepper.plan({ ...start, direction, scope, timeline, limit: this.#player.limit });
-    const moment = await this.#queue.enqueue(async () => this.#captureMoment());
-    const isOvertaken = seeks !== this.#seeks || plays !== this.#plays;
-    if (isOvertaken || moment.inputs !== start.shown.inputs || moment.moment.hash !== start.shown.moment.hash)
-      return "given up";
     if (plan === undefined) return "nothing";
     return await this.#seek(
       (navigator, run) => navigator.createReplay(plan.to, run.localRun),
@@ -250,8 +234,7 @@ export class HostedSession implements ControllableSession {
     return this.#stepper?.annotate(frame, () => this.#captureMoment(), followedId) ?? frame;
   }
 
-  #startReplay(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
-    this.#prebuilder.cancel();
+  #startReplay(plan: () => Promise<ReplayJob>): Promise<boolean> {
     this.#endPreview();
     return this.#replayRunner.run(plan);
   }
@@ -342,8 +325,6 @@ export class HostedSession implements ControllableSession {
   record(command: UserCommand, shard?: number): Promise<RecordedOutcome> {
     const applyQueued = async () => {
       const { run, navigator } = this.#player.requireRun();
-      if (this.#replayRunner.progress !== undefined)
-        return rejectCommand("Another run is being computed. Wait, or cancel it.");
       const execute = async () => {
         const outcome = await run.command(command, () => navigator.recordCommand(run), shard);
         if (!outcome.isAccepted) return outcome;
@@ -360,6 +341,12 @@ export class HostedSession implements ControllableSession {
     return this.#prebuilder.buildBefore(command, () => this.#queue.enqueue(applyQueued));
   }
 
+  async setFrozen(isFrozen: boolean): Promise<void> {
+    this.#isFrozen = isFrozen;
+    if (isFrozen) this.#endPreview();
+    else await this.#queue.enqueue(async () => this.#player.beginPacing());
+  }
+
   holdAt(at: Micros | undefined): Promise<void> {
     return this.#queue.enqueue(async () => {
       this.#player.limit = at ?? NEVER;
@@ -373,7 +360,6 @@ export class HostedSession implements ControllableSession {
   }
 
   play(): Promise<void> {
-    this.#plays += 1;
     this.#endPreview();
     return this.#queue.enqueue(async () => this.#player.play());
   }

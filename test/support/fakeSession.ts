@@ -104,6 +104,11 @@ export class FakeSession implements ClusterSession, SessionActivity {
     return Promise.resolve(true);
   }
 
+  setFrozen(isFrozen: boolean): Promise<void> {
+    if (isFrozen && this.#frame.preview !== undefined) this.show({ preview: undefined });
+    return Promise.resolve();
+  }
+
   cancelOpening(): Promise<void> {
     this.show({ loadProgress: undefined, indexProgress: undefined });
     return Promise.resolve();
@@ -159,8 +164,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
     return Promise.resolve(true);
   }
 
-  seekStep(direction: "next" | "back", _scope: unknown, onlyIfPaused = false): Promise<SeekResult> {
-    if (onlyIfPaused && this.#frame.isPlaying) return Promise.resolve("given up");
+  seekStep(direction: "next" | "back"): Promise<SeekResult> {
     if (direction === "next") this.steps += 1;
     else this.stepsBack += 1;
     this.show({ isPlaying: false });

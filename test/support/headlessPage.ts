@@ -7,11 +7,7 @@ import { defaultInputs } from "../../src/host/firstRun.ts";
 import { type RealClock, systemClock, yieldToOtherTasks } from "../../src/host/realClock.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { AppServices } from "../../src/view/controllers/services.ts";
-import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
-import { FrameCollector } from "../../src/view/store/frameCollector.ts";
-import { FrameSource } from "../../src/view/store/frameSource.ts";
-import { createViewStore } from "../../src/view/store/viewStore.ts";
-import { pullFrame } from "../../src/view/ui/shared/startup/frameLoop.ts";
+import { connectRun } from "./connectRun.ts";
 import { InlineHost } from "./inlineHost.ts";
 import { inlineServices } from "./inlineServices.ts";
 
@@ -33,16 +29,11 @@ export async function createHeadlessPage(clock = systemClock) {
   });
   await session.pause();
   await session.open(defaultInputs(), seconds(2));
-  const [frames, store, collector] = [new FrameSource(), createViewStore(), new FrameCollector()];
-  const apply = createFrameApplier(store);
+  const services = connectRun(session);
   let isOver = false;
   const loop = async () => {
     while (!isOver) {
-      const frame = await pullFrame(session, store);
-      collector.add(frame);
-      frames.publish(frame);
-      const batch = collector.take();
-      if (batch !== undefined) apply(batch);
+      await services.feed.refresh();
       await new Promise((resolve) => setTimeout(resolve, 1));
       // Node handles no messages while a timer is due, so two pages could starve a replay that yields between slices.
       await yieldToOtherTasks(systemClock);
@@ -53,12 +44,7 @@ export async function createHeadlessPage(clock = systemClock) {
   onTestFinished(() => {
     isOver = true;
   });
-  return {
-    session,
-    frames,
-    store,
-    ...inlineServices,
-  };
+  return { ...services, ...inlineServices };
 }
 
 export type HeadlessPage = Awaited<ReturnType<typeof createHeadlessPage>>;

@@ -13,6 +13,7 @@ import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { CommandOutcome } from "../../src/model/protocol/session.ts";
 import type { ShardsConfig } from "../../src/model/protocol/shards/shards.ts";
+import { IntentionQueue } from "../../src/view/controllers/intentions/intentionQueue.ts";
 import type { AppServices } from "../../src/view/controllers/services.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";
@@ -51,6 +52,8 @@ export class MenuRun extends NarratedRun {
   readonly services: AppServices = {
     ...inlineServices,
     session: this.session,
+    // The narrated run fills the store itself.
+    intentions: new IntentionQueue(this.session, this.store, { refresh: async () => undefined }),
     store: this.store,
     frames: new FrameSource(),
     openComparison: () => {

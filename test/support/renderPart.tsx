@@ -9,15 +9,11 @@ import { act, render } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import type { ReactNode } from "react";
 import type { Frame } from "../../src/model/protocol/frame.ts";
-import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
-import { FrameCollector } from "../../src/view/store/frameCollector.ts";
-import { FrameSource } from "../../src/view/store/frameSource.ts";
-import { createViewStore } from "../../src/view/store/viewStore.ts";
 import { AppContext, type AppServices } from "../../src/view/ui/shared/hooks/appContext.ts";
-import { pullFrame } from "../../src/view/ui/shared/startup/frameLoop.ts";
+import { connectRun } from "./connectRun.ts";
 import { FakeSession, type FakeSessionOptions } from "./fakeSession.ts";
 
-type WorkerServices = Omit<AppServices, "session" | "frames" | "store">;
+type WorkerServices = Omit<AppServices, "session" | "intentions" | "frames" | "store">;
 
 export interface RenderOptions extends FakeSessionOptions, Partial<WorkerServices> {
   /** "all" opens what `?show=all` opens. "plain" shows the first-visit view. */
@@ -36,9 +32,7 @@ function refuseService(): never {
 export async function renderPart(part: ReactNode, options: RenderOptions = {}) {
   const session = new FakeSession(options);
   const services = {
-    session,
-    frames: new FrameSource(),
-    store: createViewStore(),
+    ...connectRun(session),
     openComparison: options.openComparison ?? refuseService,
     openTrialPool: options.openTrialPool ?? refuseService,
     planScenes: options.planScenes ?? refuseService,
@@ -57,16 +51,10 @@ export async function renderPart(part: ReactNode, options: RenderOptions = {}) {
       cancel: refuseService,
     },
   };
-  const collector = new FrameCollector();
-  const apply = createFrameApplier(services.store);
   const emit = (change: Partial<Frame> = {}) =>
     act(async () => {
       session.show(change);
-      const frame = await pullFrame(session, services.store);
-      collector.add(frame);
-      services.frames.publish(frame);
-      const batch = collector.take();
-      if (batch !== undefined) apply(batch);
+      await services.feed.refresh();
     });
   const user = userEvent.setup();
   localStorage.clear();

@@ -3,7 +3,7 @@ import { isWatchingDrillRun } from "../store/layout/layers.ts";
 import { getStopTime, selectLessonProgress } from "../store/lessons/lessonProgress.ts";
 import { findOwnRun } from "../store/timeline/undoActions.ts";
 import type { ViewState } from "../store/viewStore.ts";
-import { notifyOnError } from "./notifyOnError.ts";
+import { intention } from "./intentions/intention.ts";
 import { replaceRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
 
@@ -12,20 +12,17 @@ export function isDrillShown({ view }: ViewState): boolean {
 }
 
 /** If the user has changed the drill's run, Undo brings it back. Merely watching it leaves no undo step. */
-async function restoreOwnRun(services: AppServices): Promise<void> {
-  const { store } = services;
+const restoreOwnRun = intention(async (turn) => {
+  const { store } = turn;
   const state = store.getState();
   const ownRun = findOwnRun(state);
-  if (ownRun === undefined) return;
-  await replaceRun(services, { ...ownRun, view: undefined, rate: ownRun.playback?.rate }, "", false);
-  const { scenario, drillRunClosed } = store.getState();
-  // If the user cancelled, the drill's run is still open.
-  if (scenario !== ownRun.scenario) return;
-  drillRunClosed(ownRun, state.undoRuns);
+  if (ownRun === undefined || state.scenario?.drillResult === undefined) return;
+  if (!(await replaceRun(turn, { ...ownRun, view: undefined, rate: ownRun.playback?.rate }, "", false))) return;
+  state.drillRunClosed(ownRun, state.undoRuns);
   // Opening a run has removed the limit that stops a lesson at its next scene.
   const progress = selectLessonProgress(store.getState());
-  if (progress !== undefined) await notifyOnError(services, () => services.session.holdAt(getStopTime(progress)));
-}
+  if (progress !== undefined) await turn.run.holdAt(getStopTime(progress));
+});
 
 /** Shows the table. If one of its runs is open, the user's own run returns behind the table. */
 export async function showDrill(services: AppServices): Promise<void> {

@@ -7,13 +7,16 @@ import type { OpenComparison } from "../../model/protocol/comparison.ts";
 import type { MeasureExercises } from "../../model/protocol/lessons/classExercise.ts";
 import type { PlanLessons, PlanScenes } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { JudgePuzzle } from "../../model/protocol/lessons/puzzle.ts";
-import type { ClusterSession, ComputeHashAt } from "../../model/protocol/session.ts";
+import type { ComputeHashAt, SessionReader } from "../../model/protocol/session.ts";
 import type { MeasureCapacities } from "../../model/protocol/shards/shardingCapacity.ts";
 import type { FrameSource } from "../store/frameSource.ts";
 import type { ViewStore } from "../store/viewStore.ts";
+import type { RunTransaction } from "./intentions/runTransaction.ts";
 
 export interface AppServices {
-  readonly session: ClusterSession;
+  /** Reads the open run. Only an intention can change it. */
+  readonly session: SessionReader;
+  readonly intentions: Intentions;
   readonly frames: FrameSource;
   readonly store: ViewStore;
   /** Computes other runs for a comparison, without touching the open one. */
@@ -27,4 +30,33 @@ export interface AppServices {
   readonly computeHashAt: ComputeHashAt;
   readonly readFileInWorker: ReadFileInWorker;
   readonly embeddingService: EmbeddingService;
+}
+
+/** The services of an intention whose turn has come. Virtual time stands still, and the store shows the real run. */
+export interface Turn extends AppServices {
+  readonly run: RunTransaction;
+  /** Tells the user why the intention is not applied. */
+  readonly refuse: (reason: string) => void;
+}
+
+export interface IntentionOptions {
+  /** Set if the intention decides nothing from the run, as Play does. Time goes on, and the store may lag. */
+  readonly isBlind?: boolean;
+  /** Set for a seek to a fixed point. It takes the place of such a seek directly before it. */
+  readonly isSeek?: boolean;
+}
+
+/** The queue of the user's actions. Use `intention()` to define one. */
+export interface Intentions {
+  /** True while an intention is being applied. */
+  readonly isBusy: boolean;
+  append<Result>(
+    services: AppServices,
+    apply: (turn: Turn) => Promise<Result>,
+    options: IntentionOptions,
+  ): Promise<Result | undefined>;
+  /** Calls `input`. If that appends intentions, returns a promise that resolves once the store shows how they ended. */
+  track(input: () => void): Promise<void> | undefined;
+  /** Cancels the replay or the index that is being computed. The intentions behind it are still applied. */
+  cancel(): void;
 }

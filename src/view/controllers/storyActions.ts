@@ -4,40 +4,34 @@ import type { StoryAction } from "../narration/selectStory.ts";
 import { dispatchCommand } from "./dispatchCommand.ts";
 import { showDrill } from "./drillNavigation.ts";
 import { canShowViolation, showViolation } from "./guarantees/showViolation.ts";
-import { afterPreview } from "./lessons/closePreview.ts";
-import { notifyOnError } from "./notifyOnError.ts";
+import { intention } from "./intentions/intention.ts";
 import { replayFaultWithQuorum } from "./replication/quorumReplay.ts";
 import { setReplicationMode } from "./replication/replicationMode.ts";
 import { endScript, restartRun } from "./runLifecycle.ts";
 import { previewReplica, setQueryToWrite } from "./search/search.ts";
-import type { AppServices } from "./services.ts";
 import { seekTo, skipCountdown } from "./timeline/seek.ts";
 
-async function perform(services: AppServices, action: StoryAction): Promise<void> {
-  const { session, store } = services;
+export const performStoryAction = intention(async (turn, action: StoryAction): Promise<void> => {
+  const { run, store } = turn;
   switch (action.kind) {
     case "sendCommands":
-      await dispatchCommand(services, action.commands[0], {
-        ...action,
-        extraCommands: action.commands.slice(1),
-        resume: "always",
-      });
+      await dispatchCommand(turn, action.commands[0], { ...action, extraCommands: action.commands.slice(1) });
       return;
     case "setMode":
-      return await setReplicationMode(services, action.mode);
+      return await setReplicationMode(turn, action.mode);
     case "replayWithQuorum":
-      return await replayFaultWithQuorum(services, action.at, action.quorumSize);
+      return await replayFaultWithQuorum(turn, action.at, action.quorumSize);
     case "search":
-      setQueryToWrite(services, action.sequence);
+      setQueryToWrite(turn, action.sequence);
       // The focus stays out of the search field: the space bar would type there, and a phone would show its keyboard.
-      return previewReplica(services, action.replicaId);
+      return previewReplica(turn, action.replicaId);
     case "closePanel":
       return store.getState().closePanel();
     case "why":
       return store.getState().askWhy(action.question);
     case "showViolation": {
       const verdict = store.getState().verdicts.find(({ name }) => name === action.verdict);
-      return verdict !== undefined && canShowViolation(verdict) ? await showViolation(services, verdict) : undefined;
+      return verdict !== undefined && canShowViolation(verdict) ? await showViolation(turn, verdict) : undefined;
     }
     case "open":
       return store.getState().openDialog({ kind: action.dialog });
@@ -46,26 +40,22 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
     case "showDiagram":
       return store.getState().openView(action.diagram);
     case "createConflict":
-      return await (await import("./leaderless/conflictDemo.ts")).writeTwice(services);
+      return await (await import("./leaderless/conflictDemo.ts")).writeTwice(turn);
     case "showShard":
       return store.getState().showShard(action.shard);
     case "skip":
-      return await skipCountdown(services, action.countdown);
+      return await skipCountdown(turn, action.countdown);
     case "seek":
-      return await seekTo(services, action.at);
+      await seekTo(turn, action.at);
+      return;
     case "showDrill":
-      return await showDrill(services);
+      return await showDrill(turn);
     case "endScript":
-      return await endScript(services);
+      return await endScript(turn);
     case "restart":
-      return await restartRun(services);
+      return await restartRun(turn);
     case "play":
-      if (action.rate !== undefined) await session.setPlaybackRate(action.rate);
-      return await session.play();
+      if (action.rate !== undefined) await run.setPlaybackRate(action.rate);
+      return await run.play();
   }
-}
-
-/** Performs a story button's action, and shows any error as a notification. */
-export async function performStoryAction(services: AppServices, action: StoryAction): Promise<void> {
-  await notifyOnError(services, () => afterPreview(services, () => perform(services, action)));
-}
+});

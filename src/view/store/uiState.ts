@@ -10,6 +10,7 @@ import { INITIAL_PRESENTING_STATE, type PresentingState } from "./presenting/pre
 import type { RunState } from "./runState.ts";
 import { INITIAL_SEARCH_STATE, type SearchState } from "./search/searchState.ts";
 import { INITIAL_SELECTION_STATE, type SelectionState } from "./selection/selectionState.ts";
+import { INITIAL_PENDING_STATE, type PendingState } from "./timeline/pendingActions.ts";
 import { INITIAL_UNDO_STATE, type UndoState } from "./timeline/undoState.ts";
 
 export interface UiState
@@ -21,6 +22,7 @@ export interface UiState
     LogDraftState,
     PresentingState,
     UndoState,
+    PendingState,
     NoticeState,
     PreferenceState {}
 
@@ -42,6 +44,7 @@ export const INITIAL_UI_STATE: UiState = {
   ...INITIAL_LOG_DRAFT_STATE,
   ...INITIAL_PRESENTING_STATE,
   ...INITIAL_UNDO_STATE,
+  ...INITIAL_PENDING_STATE,
   ...INITIAL_NOTICE_STATE,
   ...INITIAL_PREFERENCE_STATE,
 };

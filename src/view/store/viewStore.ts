@@ -19,6 +19,7 @@ import { createEmptyRunState } from "./runState.ts";
 import { searchActions } from "./search/searchActions.ts";
 import { selectionActions } from "./selection/selectionActions.ts";
 import { selectShownNames } from "./shards/shardSelection.ts";
+import { pendingActions } from "./timeline/pendingActions.ts";
 import { undoActions } from "./timeline/undoActions.ts";
 import { INITIAL_UI_STATE, type PageState, type StateChange, type Transitions } from "./uiState.ts";
 
@@ -33,6 +34,7 @@ const TRANSITIONS = {
   ...logDraftActions,
   ...presentingActions,
   ...undoActions,
+  ...pendingActions,
   ...noticeActions,
   ...preferenceActions,
 };

@@ -16,10 +16,9 @@ import {
   planInWorker,
   planManyInWorker,
 } from "../../../src/host/planClient.ts";
-import { FrameSource } from "../../../src/view/store/frameSource.ts";
-import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { startFrameLoop } from "../../../src/view/ui/shared/startup/frameLoop.ts";
 import { App } from "../../../src/view/ui/shell/App.tsx";
+import { connectRun } from "../connectRun.ts";
 import { FakeSession } from "../fakeSession.ts";
 import * as pictures from "../frameGallery.ts";
 
@@ -33,9 +32,7 @@ const session = new FakeSession({
   now: () => performance.now(),
 });
 const services = {
-  session,
-  frames: new FrameSource(),
-  store: createViewStore(),
+  ...connectRun(session),
   openComparison,
   openTrialPool,
   planScenes: planInWorker,

@@ -2,22 +2,14 @@
 import { deepEqual } from "../../../base/equality.ts";
 import type { RestorePoint } from "../../../model/protocol/backups/backups.ts";
 import { dispatchCommand } from "../dispatchCommand.ts";
-import type { AppServices } from "../services.ts";
+import { intention } from "../intentions/intention.ts";
 
-/** The diagram lags behind a playing run, in which the cost grows and backups expire. Returns true if it restored. */
-export async function restoreCluster(
-  services: AppServices,
-  restorePoint: RestorePoint,
-  category: string,
-): Promise<boolean> {
-  await services.session.pause();
-  const { backups, writes } = await services.session.query("backups", category);
-  if ([...backups, ...writes].some((point) => deepEqual(point, restorePoint)))
-    return dispatchCommand(
-      services,
-      { kind: "restoreBackup", to: restorePoint.to, replayLog: restorePoint.replayed > 0 },
-      { resume: "always" },
-    );
-  services.store.getState().notify("The run has moved on. Check the new cost, then press Restore again.");
-  return false;
-}
+/** The diagram lags behind a playing run, in which the cost grows and backups expire. Then the run plays. */
+export const restoreCluster = intention(async (turn, restorePoint: RestorePoint, category: string) => {
+  await turn.run.pause();
+  const { backups, writes } = await turn.session.query("backups", category);
+  if (![...backups, ...writes].some((point) => deepEqual(point, restorePoint)))
+    return turn.refuse("The run has moved on. Check the new cost, then press Restore again.");
+  const { to, replayed } = restorePoint;
+  if (await dispatchCommand(turn, { kind: "restoreBackup", to, replayLog: replayed > 0 })) await turn.run.play();
+});

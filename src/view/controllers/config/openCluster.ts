@@ -13,24 +13,28 @@ import { countNodes } from "../../../model/protocol/leaderless/standIns.ts";
 import { adaptController } from "../../store/controller/adaptController.ts";
 import { configForNewRun } from "../../store/membership/membershipView.ts";
 import { createPatchedRun, limitNetworkToReplicas } from "../../store/runInputs.ts";
-import { afterPreview } from "../lessons/closePreview.ts";
-import type { AppServices } from "../services.ts";
+import { intention } from "../intentions/intention.ts";
+import type { Turn } from "../services.ts";
+
+/** The open run's settings at the time when a form opened. */
+export interface OpenCluster {
+  readonly config: RunConfig;
+  readonly setup: ClusterSetup;
+}
 
 /** The settings at the playhead, for a new run. */
-export function readOpenConfig(services: AppServices): Promise<RunConfig> {
-  return afterPreview(services, async () => {
-    const { inputs, at } = await services.session.inputs();
-    const state = services.store.getState();
-    const initial = configForNewRun(state);
-    // A sharded run's frames describe one shard, with its own seed and its share of the workload.
-    if (inputs.config.shards !== undefined || initial === undefined || state.config === undefined)
-      return configAt(inputs, at);
-    // Membership changes may have changed these three since the start.
-    const { replicaCount, writeQuorum, readQuorum } = state.config.cluster;
-    const { config } = createPatchedRun(initial, { replicaCount });
-    const { quorumsAmong: _, ...cluster } = config.cluster;
-    return { ...config, cluster: { ...cluster, writeQuorum, readQuorum } };
-  });
+export async function readOpenConfig({ session, store }: Turn): Promise<RunConfig> {
+  const { inputs, at } = await session.inputs();
+  const state = store.getState();
+  const initial = configForNewRun(state);
+  // A sharded run's frames describe one shard, with its own seed and its share of the workload.
+  if (inputs.config.shards !== undefined || initial === undefined || state.config === undefined)
+    return configAt(inputs, at);
+  // Membership changes may have changed these three since the start.
+  const { replicaCount, writeQuorum, readQuorum } = state.config.cluster;
+  const { config } = createPatchedRun(initial, { replicaCount });
+  const { quorumsAmong: _, ...cluster } = config.cluster;
+  return { ...config, cluster: { ...cluster, writeQuorum, readQuorum } };
 }
 
 function repairController(controller: ControllerConfig): ControllerConfig {
@@ -63,9 +67,11 @@ export function describeConfig(config: RunConfig): ClusterSetup {
   throw new Error(`This run’s settings do not describe a valid cluster. ${checked.problem}`);
 }
 
-export async function readOpenSetup(services: AppServices): Promise<ClusterSetup> {
-  return describeConfig(await readOpenConfig(services));
-}
+/** The open run's settings, once the user's earlier actions have been applied. */
+export const readOpenCluster = intention(async (turn): Promise<OpenCluster> => {
+  const config = await readOpenConfig(turn);
+  return { config, setup: describeConfig(config) };
+});
 
 /** The configuration of `setup`, with the seed and the dataset of the open run. */
 export function configForStage(setup: ClusterSetup, current: RunConfig): RunConfig {

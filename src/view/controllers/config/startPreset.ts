@@ -5,18 +5,18 @@ import { applyPreset } from "../../../data/scenarios/databases/presetConfig.ts";
 import { removeStandIns } from "../../../model/protocol/config/convertClusterType.ts";
 import { STAND_IN_CONFLICTS } from "../../../model/protocol/config/featureTable.ts";
 import { startConvertedRun } from "../controller/failoverSettings.ts";
+import { intention } from "../intentions/intention.ts";
 import { createDefaultConfig } from "../runLifecycle.ts";
 import { selectDataset } from "../search/searchQueries.ts";
-import type { AppServices } from "../services.ts";
 
 /** A lesson's shards and workload serve only that lesson, so they stay behind. The user's setup and file are kept. */
-export function startPreset(services: AppServices, preset: Preset): Promise<void> {
-  const { config, scenario, sharded } = services.store.getState();
+export const startPreset = intention((turn, preset: Preset) => {
+  const { config, scenario, sharded } = turn.store.getState();
   const dataset = selectDataset({ config });
   const keptNote = `It keeps the ${sharded === undefined ? "" : "shards, "}network and request rates of your run.`;
   const droppedNote = config?.cluster.standIns === undefined ? "" : ` ${STAND_IN_CONFLICTS.preset}`;
   const notice = `Started a new run with the settings of ${preset.title}. ${presetLabel(preset)}.${droppedNote}`;
   return scenario === undefined
-    ? startConvertedRun(services, (current) => applyPreset(removeStandIns(current), preset), `${notice} ${keptNote}`)
-    : startConvertedRun(services, ({ seed }) => applyPreset(createDefaultConfig(seed, dataset), preset), notice);
-}
+    ? startConvertedRun(turn, (current) => applyPreset(removeStandIns(current), preset), `${notice} ${keptNote}`)
+    : startConvertedRun(turn, ({ seed }) => applyPreset(createDefaultConfig(seed, dataset), preset), notice);
+});

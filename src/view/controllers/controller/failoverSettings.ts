@@ -13,25 +13,18 @@ import {
   INITIAL_PLAYHEAD_TIME,
   selectReplayableCommands,
 } from "../../store/runInputs.ts";
-import { afterPreview } from "../lessons/closePreview.ts";
-import { notifyOnError } from "../notifyOnError.ts";
+import { intention } from "../intentions/intention.ts";
 import { rewriteRun, startRun } from "../runLifecycle.ts";
 import type { AppServices } from "../services.ts";
 
 export type Failover = "election" | "controller";
 
 /** Starts a run without commands from the current settings, as one undo step. */
-export async function startConvertedRun(
-  services: AppServices,
-  convert: (config: RunConfig) => RunConfig,
-  notice: string,
-): Promise<void> {
-  await notifyOnError(services, async () => {
-    const config = configForNewRun(services.store.getState()) ?? (await services.session.inputs()).inputs.config;
-    const { config: current } = createPatchedRun(config, {});
-    await startRun(services, createRunInputs(convert(current)), INITIAL_PLAYHEAD_TIME, notice);
-  });
-}
+export const startConvertedRun = intention(async (turn, convert: (config: RunConfig) => RunConfig, notice: string) => {
+  const config = configForNewRun(turn.store.getState()) ?? (await turn.session.inputs()).inputs.config;
+  const { config: current } = createPatchedRun(config, {});
+  await startRun(turn, createRunInputs(convert(current)), INITIAL_PLAYHEAD_TIME, notice);
+});
 
 export function setFailover(services: AppServices, failover: Failover): Promise<void> {
   return failover === "controller"
@@ -45,21 +38,19 @@ async function replayWithOptions(
   subject: string,
   change: (config: RunConfig) => RunConfig,
 ): Promise<void> {
-  await afterPreview(services, () =>
-    rewriteRun(services, (inputs, now) => {
-      const { config } = inputs;
-      return {
-        inputs: {
-          ...inputs,
-          config: change(config),
-          commands: selectReplayableCommands(inputs, now),
-        },
-        name: `Other ${subject} options, from the beginning`,
-        isReplay: true,
-        describe: (branch) => `The run was replayed with the new options. The earlier run is kept as “${branch}”.`,
-      };
-    }),
-  );
+  await rewriteRun(services, (inputs, now) => {
+    const { config } = inputs;
+    return {
+      inputs: {
+        ...inputs,
+        config: change(config),
+        commands: selectReplayableCommands(inputs, now),
+      },
+      name: `Other ${subject} options, from the beginning`,
+      isReplay: true,
+      describe: (branch) => `The run was replayed with the new options. The earlier run is kept as “${branch}”.`,
+    };
+  });
 }
 
 export function setControllerOptions(services: AppServices, controller: ControllerConfig): Promise<void> {

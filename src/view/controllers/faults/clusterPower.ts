@@ -1,19 +1,15 @@
 /** Powers the whole cluster off or on: every replica or machine, and the controller. */
 import { listPowerCommands, type PowerState } from "../../store/faults/powerCommands.ts";
-import { getLatestState } from "../dispatchCommand.ts";
-import { dispatchTogether } from "../dispatchTogether.ts";
-import type { AppServices } from "../services.ts";
+import { dispatchCommand } from "../dispatchCommand.ts";
+import { intention } from "../intentions/intention.ts";
 
 const NOTICES: Readonly<Record<PowerState, string>> = {
   off: "The cluster lost power.",
   on: "The cluster has power again.",
 };
 
-export async function setClusterPower(services: AppServices, power: PowerState): Promise<void> {
-  await dispatchTogether(services, listPowerCommands(getLatestState(services), power), {
-    name: `Power ${power}`,
-    notice: NOTICES[power],
-    namesMachines: true,
-    resume: "whenPresenting",
-  });
-}
+export const setClusterPower = intention(async (turn, power: PowerState) => {
+  const [first, ...extraCommands] = listPowerCommands(turn.store.getState(), power);
+  const options = { extraCommands, name: `Power ${power}`, notice: NOTICES[power], namesMachines: true };
+  if (first !== undefined) await dispatchCommand(turn, first, options);
+});

@@ -1,15 +1,14 @@
 /** Chooses the item to follow, and sends the user's writes and reads of it. */
 
 import type { ClientId } from "../../../base/ids.ts";
-import { SerialQueue } from "../../../base/serialQueue.ts";
 import type { Command, CommandProblem } from "../../../model/protocol/commands.ts";
 import { withShownNames } from "../../names/shownNames.ts";
-import { afterPreview } from "../lessons/closePreview.ts";
+import { tryCommand } from "../dispatchCommand.ts";
+import { intention } from "../intentions/intention.ts";
 import { notifyOnError } from "../notifyOnError.ts";
 import { setDefaultQuery } from "../search/search.ts";
 import type { AppServices } from "../services.ts";
 import { takeStep } from "../steps/steps.ts";
-import { tryCommand } from "../tryCommand.ts";
 
 /** The best result of the search panel's query, so that a search shows the effect of a write. */
 async function findProminentItem(services: AppServices): Promise<string | undefined> {
@@ -33,40 +32,30 @@ export async function chooseDefaultItem(services: AppServices): Promise<void> {
 
 type ItemRequest = Extract<Command, { kind: "write" | "read" | "retry" }>;
 
-/** A session refuses commands while it computes the step after a request, so a quick second request has to wait. */
-const requests = new SerialQueue();
+/**
+ * Pauses the run at the moment when the request leaves its client. Resolves to true if the request was accepted.
+ * `onProblem` shows a refusal instead of a notice.
+ */
+export const sendItemRequest = intention(
+  async (turn, command: ItemRequest, onProblem?: (problem: CommandProblem) => void) => {
+    // On a phone, an earlier notice would cover the headline.
+    turn.store.getState().clearTemporaryNotice();
+    await turn.run.pause();
+    const outcome = await tryCommand(turn, command);
+    if (outcome === undefined) return false;
+    if (!outcome.isAccepted) {
+      if (onProblem === undefined) turn.refuse(withShownNames(outcome.problem.message));
+      else onProblem(outcome.problem);
+      return false;
+    }
+    if (command.kind === "write") turn.store.getState().chooseItem(command.draft.id);
+    await takeStep(turn, "next", "item");
+    return true;
+  },
+);
 
-/** Pauses the run at the moment when the request leaves its client. Returns true if the request was accepted. */
-export function sendItemRequest(
-  services: AppServices,
-  command: ItemRequest,
-  onProblem = ({ message }: CommandProblem): void => services.store.getState().notify(withShownNames(message)),
-): Promise<boolean> {
-  return requests.enqueue(() => sendAndStep(services, command, onProblem));
-}
-
-async function sendAndStep(
-  services: AppServices,
-  command: ItemRequest,
-  onProblem: (problem: CommandProblem) => void,
-): Promise<boolean> {
-  // On a phone, an earlier notice would cover the headline.
-  services.store.getState().clearTemporaryNotice();
-  const outcome = await notifyOnError(services, async () => {
-    await afterPreview(services, () => services.session.pause());
-    return tryCommand(services, command);
-  });
-  if (outcome?.isAccepted !== true) {
-    if (outcome !== undefined) onProblem(outcome.problem);
-    return false;
-  }
-  if (command.kind === "write") services.store.getState().chooseItem(command.draft.id);
-  await takeStep(services, "next", "item", { onlyIfPaused: true });
-  return true;
-}
-
-export async function readChosenItem(services: AppServices, client: ClientId): Promise<void> {
-  await chooseDefaultItem(services);
-  const id = services.store.getState().chosenItem;
-  if (id !== undefined) await sendItemRequest(services, { kind: "read", client, id });
-}
+export const readChosenItem = intention(async (turn, client: ClientId) => {
+  await chooseDefaultItem(turn);
+  const id = turn.store.getState().chosenItem;
+  if (id !== undefined) await sendItemRequest(turn, { kind: "read", client, id });
+});

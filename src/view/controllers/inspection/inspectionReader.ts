@@ -8,14 +8,14 @@ import type {
   MessageFate,
   MessageIdentity,
 } from "../../../model/protocol/inspection/inspection.ts";
-import type { ClusterSession } from "../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../model/protocol/session.ts";
 
 /** Most messages arrive within one span. */
 const SEARCH_SPAN = millis(250);
 const MAX_EVENTS_PER_SPAN = 5_000;
 
 async function traceMessage(
-  session: ClusterSession,
+  session: SessionReader,
   { messageId, from, to, sentAt }: MessageIdentity,
   now: Micros,
 ): Promise<ChronicleMessage | undefined> {
@@ -38,7 +38,7 @@ function findFate(message: ChronicleMessage | undefined, now: Micros): MessageFa
 }
 
 /** The reader remembers the message, so it serves only one branch of one run. */
-export function createInspectionReader(target: InspectionTarget): (session: ClusterSession) => Promise<Inspection> {
+export function createInspectionReader(target: InspectionTarget): (session: SessionReader) => Promise<Inspection> {
   let cached: MessageContents | undefined;
   let trace: { readonly message: ChronicleMessage | undefined } | undefined;
   return async (session) => {

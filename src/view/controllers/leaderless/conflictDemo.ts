@@ -10,11 +10,12 @@ import type { TimedCommand } from "../../../model/protocol/commands.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import type { FileActions } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
+import { REAL_RATE } from "../../layout/timeline/playbackSpeeds.ts";
 import { CONFLICT_DEMO_PRODUCT } from "../../narration/leaderless/conflictDemoStories.ts";
 import type { ClientSummary } from "../../store/runState.ts";
+import { intention } from "../intentions/intention.ts";
 import { rewriteRun } from "../runLifecycle.ts";
-import type { AppServices } from "../services.ts";
-import { getRateToRestore, playInRealTime } from "../timeline/realTimePlayback.ts";
+import { getRateToRestore } from "../timeline/playback.ts";
 
 /** The replicas to isolate, and one client on each side of the partition. */
 interface Sides {
@@ -63,25 +64,21 @@ function withConflictingWrites(
 }
 
 /** Starts the conflict demonstration at the current time. */
-export async function writeTwice(services: AppServices): Promise<void> {
-  await rewriteRun(
-    services,
-    (before, now) => {
-      const { clients, openView } = services.store.getState();
-      const sides = choosePartitionSides(before.config, clients);
-      if (sides === undefined) return "This needs a client on each side of a partition.";
-      return {
-        inputs: withConflictingWrites(before, now, sides),
-        name: "One shoe, two versions",
-        rate: getRateToRestore(services),
-        describe: () => "The same shoe is updated on both sides of a three-second partition.",
-        onOpened: () => {
-          openView("stage");
-          return playInRealTime(services);
-        },
-      };
-    },
-    // Semantic embeddings need the word vectors to embed the new descriptions.
-    loadWordTable,
-  );
-}
+export const writeTwice = intention(async (turn) => {
+  const { clients, openView } = turn.store.getState();
+  // Semantic embeddings need the word vectors to embed the new descriptions.
+  await loadWordTable();
+  const isOpen = await rewriteRun(turn, (before, now) => {
+    const sides = choosePartitionSides(before.config, clients);
+    if (sides === undefined) return "This needs a client on each side of a partition.";
+    return {
+      inputs: withConflictingWrites(before, now, sides),
+      name: "One shoe, two versions",
+      rate: getRateToRestore(turn),
+      describe: () => "The same shoe is updated on both sides of a three-second partition.",
+    };
+  });
+  if (!isOpen) return;
+  openView("stage");
+  await turn.run.setPlaybackRate(REAL_RATE);
+});

@@ -12,8 +12,8 @@ import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConf
 import type { ConflictRule, LeaderlessConfig } from "../../../model/protocol/leaderless/leaderless.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { formatConflictRuleTitle } from "../../narration/leaderless/conflictRuleText.ts";
-import { changeConfig, getLatestState } from "../dispatchCommand.ts";
-import { notifyOnError } from "../notifyOnError.ts";
+import { changeConfig } from "../config/changeConfig.ts";
+import { intention } from "../intentions/intention.ts";
 import { rewriteRun } from "../runLifecycle.ts";
 import { describeDroppedSearches, withLexicalEmbeddings } from "../search/lexicalReplay.ts";
 import type { AppServices } from "../services.ts";
@@ -49,7 +49,7 @@ export function withNewerModel(inputs: RunInputs, since: Micros, clients: readon
   };
 }
 
-/** Opens the run that `change` returns at time `at`, and plays it. `addNote` returns a suffix for the notice. */
+/** Opens the run that `change` returns at time `at`. `addNote` returns a suffix for the notice. */
 async function replayFrom(
   services: AppServices,
   at: Micros,
@@ -67,7 +67,6 @@ async function replayFrom(
       name: `${name}, from ${formatClock(at)}`,
       isReplay: true,
       describe: (branch) => `${notice} “${branch}”.${addNote(before, inputs)}`,
-      onOpened: () => services.session.play(),
     };
   });
 }
@@ -76,39 +75,34 @@ async function replayFrom(
  * Sets the conflict rule retroactively, from when the last partition healed. During a partition, or if there was no
  * conflict, the rule applies from now on.
  */
-export async function setConflictRule(services: AppServices, rule: ConflictRule): Promise<void> {
-  const { conflict, disconnectedLinks } = getLatestState(services);
-  // An earlier rule change may still be pending, so compare against the run's inputs. The last choice wins.
+export const setConflictRule = intention(async (turn, rule: ConflictRule) => {
+  const { conflict, disconnectedLinks } = turn.store.getState();
   if (conflict !== undefined && disconnectedLinks.length === 0) {
     const { at, count } = conflict;
-    return await replayFrom(services, at, formatConflictRuleTitle(rule, count), (inputs, now) =>
+    return await replayFrom(turn, at, formatConflictRuleTitle(rule, count), (inputs, now) =>
       ruleAt(inputs, now) === rule ? undefined : withConflictRule(inputs, at, rule),
     );
   }
-  await changeConfig(services, ({ cluster }) => {
+  await changeConfig(turn, ({ cluster }) => {
     const settings = leaderlessConfigOf(cluster);
     return settings.conflictRule === rule
       ? undefined
       : { kind: "setLeaderless", settings: { ...settings, conflictRule: rule } };
   });
-}
+});
 
 /**
  * Gives `clients`, which are on one `side` of the last partition, a newer embedding model from the start of that
  * partition. If the run already uses semantic embeddings, the other side is downgraded to lexical embeddings instead.
  */
-export async function upgradeEmbeddingModel(
-  services: AppServices,
-  clients: readonly ClientId[],
-  side: string,
-): Promise<void> {
-  const { conflict, config } = getLatestState(services);
+export const upgradeEmbeddingModel = intention(async (turn, clients: readonly ClientId[], side: string) => {
+  const { conflict, config } = turn.store.getState();
   const since = conflict?.since;
   if (conflict === undefined || since === undefined) return;
   const isByMeaning = config?.workload.dataset === "products" && config.workload.embedding === "meaning";
-  if (isByMeaning) await notifyOnError(services, loadWordTable);
+  if (isByMeaning) await loadWordTable();
   const name = isByMeaning ? `${side} by meaning, the others by spelling` : `A newer model in ${side}`;
   const change = (inputs: RunInputs) =>
     withNewerModel(isByMeaning ? withLexicalEmbeddings(inputs) : inputs, since, clients);
-  await replayFrom(services, conflict.at, name, change, describeDroppedSearches);
-}
+  await replayFrom(turn, conflict.at, name, change, describeDroppedSearches);
+});

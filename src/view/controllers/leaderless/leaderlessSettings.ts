@@ -1,6 +1,6 @@
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { LeaderlessConfig } from "../../../model/protocol/leaderless/leaderless.ts";
-import { changeConfig } from "../dispatchCommand.ts";
+import { changeConfig } from "../config/changeConfig.ts";
 import type { AppServices } from "../services.ts";
 
 /** Changes some settings of a leaderless cluster from now on. */

@@ -12,8 +12,8 @@ import type { AppServices } from "../services.ts";
  * Sets the clock of `client`'s coordinator back to before the last write of another client. A coordinator's timestamps
  * never decrease, so a clock that jumped back now would not show in them. The run is replayed with an earlier jump.
  */
-export function setClockBack(services: AppServices, client: ClientId, replicaId: ReplicaId): Promise<void> {
-  return rewriteRun(services, (inputs, now) => {
+export async function setClockBack(services: AppServices, client: ClientId, replicaId: ReplicaId): Promise<void> {
+  await rewriteRun(services, (inputs, now) => {
     const state = services.store.getState();
     const kept = selectReplayableCommands(inputs, now);
     const rivalWrite = kept.findLast(

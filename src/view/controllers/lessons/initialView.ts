@@ -3,16 +3,13 @@
 import type { InitialView } from "../../../model/protocol/lessons/diagrams.ts";
 import { getShownShard } from "../../store/shards/shardSelection.ts";
 import { VIEWS } from "../../store/views.ts";
-import { waitForFreshFrame } from "../../store/waitForFrame.ts";
-import type { AppServices } from "../services.ts";
+import type { Turn } from "../services.ts";
 import { takeStep } from "../steps/steps.ts";
 
 /** Call this once the scenario's run is open. The caller plays the run, unless `view.isPaused` is true. */
-export async function showInitialView(services: AppServices, view: InitialView): Promise<void> {
+export async function showInitialView(turn: Turn, view: InitialView): Promise<void> {
   const { picture, item, isPaused } = view;
-  // The run's first frame clears every selection, and tells which views the run supports.
-  await waitForFreshFrame(services.frames);
-  const state = services.store.getState();
+  const state = turn.store.getState();
   if (picture !== undefined) {
     state.closePanel();
     state.startView("stage");
@@ -22,5 +19,5 @@ export async function showInitialView(services: AppServices, view: InitialView):
   // Opening a shard clears the selection, so the item is chosen last. The page then moves to the item's own shard.
   state.showShard(getShownShard(state));
   state.restoreSelection({ chosenItem: item, panel: "write" }, true);
-  if (isPaused) await takeStep(services, "next", "item", { onlyIfPaused: true });
+  if (isPaused) await takeStep(turn, "next", "item");
 }

@@ -25,9 +25,10 @@ import {
 } from "../../store/lessons/lessonProgress.ts";
 import type { LoadedLesson, LoadedScenario } from "../../store/lessons/lessonState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { notifyOnError } from "../notifyOnError.ts";
+import { intention } from "../intentions/intention.ts";
 import { startLesson } from "../runLifecycle.ts";
-import type { AppServices } from "../services.ts";
+import type { AppServices, Turn } from "../services.ts";
+import { pauseRun } from "../timeline/playback.ts";
 
 function hasScenes(scenario: LoadedScenario | undefined): scenario is LoadedLesson {
   return scenario?.lesson !== undefined;
@@ -41,7 +42,7 @@ function formatGuesses({ lesson, guesses }: LessonProgress): readonly string[] {
   });
 }
 
-/** Shows a step and moves the run to its stop time. */
+/** Shows a step at once, and moves the run to its stop time when that has its turn. */
 function showStep(services: AppServices, progress: LessonProgress): Promise<void> {
   const { store } = services;
   store.getState().showLessonStep(progress);
@@ -50,22 +51,23 @@ function showStep(services: AppServices, progress: LessonProgress): Promise<void
 }
 
 /** Plays or seeks to the step's stop time, and holds the run there. */
-async function moveRun({ session, store, frames }: AppServices, progress: LessonProgress): Promise<void> {
+const moveRun = intention(async ({ run, store }, progress: LessonProgress) => {
+  const { scenario, virtualNow: now, isPlaying } = store.getState();
+  // An earlier action has left the lesson.
+  if (scenario?.lesson !== progress.lesson) return;
   const goal = getStopTime(progress);
-  await session.holdAt(goal);
+  await run.holdAt(goal);
   if (goal === undefined) return;
-  const now = frames.realFrame?.virtualNow ?? store.getState().virtualNow;
   if (!isPlayingToStop(progress)) {
     // If the run is already at its stop, it is not moved, so that the effect of the last change stays visible.
-    if (now !== goal || frames.latest?.isPlaying === true) await session.seek(goal);
+    if (now !== goal || isPlaying) await run.seek(goal);
     return;
   }
   const { from, rate } = planPlaybackToStop(progress, now, goal);
-  // A run that has just opened is already playing, and may have passed the stop since the last frame.
-  if (from !== now || frames.latest?.isPlaying === true) await session.seek(from);
-  await session.setPlaybackRate(rate);
-  await session.play();
-}
+  if (from !== now && !(await run.seek(from))) return;
+  await run.setPlaybackRate(rate);
+  await run.play();
+});
 
 /** Removes the focus from a button, which Enter would press instead of continuing the lesson. */
 function blurActiveElement(): void {
@@ -133,38 +135,25 @@ export async function playSideRun(
   });
 }
 
-async function loadAndPlay(
-  services: AppServices,
-  scenario: LoadedScenario,
-  resume: ResumePoint | undefined,
-): Promise<void> {
+const loadAndPlay = intention(async (turn, scenario: LoadedScenario, resume: ResumePoint | undefined) => {
   const { lesson, inputs } = scenario;
-  if (lesson === undefined) return await startLesson(services, scenario);
+  if (lesson === undefined) return void (await startLesson(turn, scenario));
   // Reuse the cached answers if they belong to the unchanged run, so that returning is instant.
   const savedPlan =
     resume?.isChanged === false && resume.plan?.length === lesson.scenes.length ? resume.plan : undefined;
-  const plan =
-    savedPlan ?? (await notifyOnError(services, () => services.planScenes(inputs, lesson.scenes, lesson.until)));
-  if (plan === undefined) return;
-  await startLesson(services, scenario);
-  if (services.store.getState().scenario?.lesson !== lesson) return;
+  const plan = savedPlan ?? (await turn.planScenes(inputs, lesson.scenes, lesson.until));
+  if (!(await startLesson(turn, scenario))) return;
   blurActiveElement();
-  services.store.getState().clearTemporaryNotice();
-  await continueFrom(services, createLessonProgress(lesson, plan), resume);
-}
+  turn.store.getState().clearTemporaryNotice();
+  await continueFrom(turn, createLessonProgress(lesson, plan), resume);
+});
 
 /** Moves to the scene where the user left off, or to the first scene. */
-async function continueFrom(
-  services: AppServices,
-  initial: LessonProgress,
-  resume: ResumePoint | undefined,
-): Promise<void> {
+async function continueFrom(turn: Turn, initial: LessonProgress, resume: ResumePoint | undefined): Promise<void> {
   const progress = resume === undefined ? initial : resumeLessonProgress(initial, resume);
-  await notifyOnError(services, async () => {
-    // Move the run first, or the step would show metrics from time zero. A finished lesson stays at its last stop.
-    if (resume !== undefined) await moveRun(services, progress.step === "over" ? previousScene(progress) : progress);
-    if (services.store.getState().scenario?.lesson === progress.lesson) await showStep(services, progress);
-  });
+  // Move the run first, or the step would show metrics from time zero. A finished lesson stays at its last stop.
+  if (resume !== undefined) await moveRun(turn, progress.step === "over" ? previousScene(progress) : progress);
+  await showStep(turn, progress);
 }
 
 /** Computes the answers for the current run, including the user's changes. */
@@ -179,34 +168,36 @@ async function planCurrentRun(
 }
 
 /** Resumes a lesson whose run is already open. Without `resume`, it starts from the first scene. */
-export function resumeOpenLesson(services: AppServices, scenario: LoadedLesson, resume?: ResumePoint): Promise<void> {
-  const { store } = services;
-  store.getState().openScenario(scenario);
-  return withLoadingState(services, scenario, async () => {
-    const { plan, isChanged } = await planCurrentRun(services, scenario);
-    if (store.getState().scenario === scenario)
-      await continueFrom(services, { ...createLessonProgress(scenario.lesson, plan), isChanged }, resume);
+export function resumeOpenLesson(turn: Turn, scenario: LoadedLesson, resume?: ResumePoint): Promise<void> {
+  turn.store.getState().openScenario(scenario);
+  return withLoadingState(turn, scenario, async () => {
+    const { plan, isChanged } = await planCurrentRun(turn, scenario);
+    await continueFrom(turn, { ...createLessonProgress(scenario.lesson, plan), isChanged }, resume);
   });
 }
 
-/** Computes the answers of a changed run. It is paused meanwhile, so that it cannot pass the next stop. */
+/** Applies `planned`, or gives up the questions if there is only an error. A further change has made either obsolete. */
+const applyAnswers = intention(
+  async (turn, isNewest: () => boolean, planned: Awaited<ReturnType<typeof planCurrentRun>> | string) => {
+    const { run, store } = turn;
+    const progress = selectLessonProgress(store.getState());
+    if (progress === undefined || !isNewest()) return;
+    if (typeof planned !== "string") return await showStep(turn, applyNewPlan(progress, planned, planned.at));
+    await run.holdAt(undefined);
+    store.getState().abandonQuestions();
+    store.getState().notify(`This lesson’s questions do not apply to this run: ${planned}`, "undo");
+  },
+);
+
+/** Computes the answers of a changed run, outside the queue. The run is paused, so that it cannot pass the next stop. */
 async function recomputeAnswers(services: AppServices, abortSignal: AbortSignal): Promise<void> {
-  const { session, store } = services;
+  const { store } = services;
   const { scenario, undoRuns } = store.getState();
   if (!hasScenes(scenario)) return;
-  await session.pause();
-  // A further change starts another computation, which makes this one obsolete.
-  const isNewest = () => store.getState().undoRuns === undoRuns && store.getState().scenario === scenario;
-  try {
-    const { at, ...planned } = await planCurrentRun(services, scenario, abortSignal);
-    const progress = selectLessonProgress(store.getState());
-    if (progress !== undefined && isNewest()) await showStep(services, applyNewPlan(progress, planned, at));
-  } catch (error) {
-    if (!isNewest()) return;
-    await session.holdAt(undefined);
-    store.getState().abandonQuestions();
-    store.getState().notify(`This lesson’s questions do not apply to this run: ${errorMessage(error)}`, "undo");
-  }
+  const isNewest = (): boolean => store.getState().undoRuns === undoRuns && store.getState().scenario === scenario;
+  await pauseRun(services);
+  const planned = await planCurrentRun(services, scenario, abortSignal).catch(errorMessage);
+  if (isNewest()) await applyAnswers(services, isNewest, planned);
 }
 
 /** Discards the user's changes and returns to the lesson's original run, at the same scene. */
@@ -232,7 +223,7 @@ function step(services: AppServices, move: (progress: LessonProgress) => LessonP
   const next = progress && move(progress);
   if (next === undefined || next === progress) return;
   services.store.getState().clearTemporaryNotice();
-  void notifyOnError(services, () => showStep(services, next));
+  void showStep(services, next);
 }
 
 /** Returns the parent lesson once a side run has reached its last step. */
@@ -242,18 +233,10 @@ export function getLessonToReturnTo(state: ViewState): LoadedScenario["suspended
   return isAtEnd ? state.scenario?.suspendedLesson : undefined;
 }
 
-/** The seek in progress for each session, so that a second key press does not restart it. */
-const pendingSeeks = new WeakMap<AppServices["session"], number>();
-
-async function jumpTo({ session }: AppServices, goal: Micros): Promise<void> {
-  if (pendingSeeks.get(session) === goal) return;
-  pendingSeeks.set(session, goal);
-  try {
-    await session.seek(goal);
-  } finally {
-    if (pendingSeeks.get(session) === goal) pendingSeeks.delete(session);
-  }
-}
+const jumpToStop = intention(async ({ run, store }, { lesson }: LessonProgress, goal: Micros) => {
+  const { scenario, virtualNow, isPlaying } = store.getState();
+  if (scenario?.lesson === lesson && (virtualNow !== goal || isPlaying)) await run.seek(goal);
+});
 
 /** Advances the lesson, but never past an unanswered question. If the run is playing towards a stop, seeks there. */
 export function goToNextLessonStep(services: AppServices): void {
@@ -270,8 +253,8 @@ export function goToNextLessonStep(services: AppServices): void {
     return;
   }
   const goal = progress && isPlayingToStop(progress) ? getStopTime(progress) : undefined;
-  if (goal === undefined) step(services, nextScene);
-  else void notifyOnError(services, () => jumpTo(services, goal));
+  if (progress === undefined || goal === undefined) step(services, nextScene);
+  else void jumpToStop(services, progress, goal);
 }
 
 export function goToPreviousLessonStep(services: AppServices): void {
@@ -298,7 +281,7 @@ export function syncLessonWithRun(services: AppServices): () => void {
       planAbort?.abort();
       planAbort = new AbortController();
       const { signal } = planAbort;
-      void notifyOnError(services, () => recomputeAnswers(services, signal));
+      void recomputeAnswers(services, signal);
     }
     if (!isPlayingToStop(progress) || state.preview !== undefined) return;
     const goal = getStopTime(progress);

@@ -32,7 +32,6 @@ import {
 import type { ReplicaSummary } from "../../store/runState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { dispatchCommand } from "../dispatchCommand.ts";
-import { notifyOnError } from "../notifyOnError.ts";
 import type { AppServices } from "../services.ts";
 
 /** An item in a menu or dialog. `note` describes the impact of the change. */
@@ -60,7 +59,7 @@ export function selectMembershipMenuState({
   return { config, controller, disconnectedLinks, membership, replicas, sharded };
 }
 
-/** Turns a story button into a menu item. Unlike the button, the item does not resume a paused run. */
+/** Turns a story button into a menu item. */
 function createItem(id: string, { label, action }: StoryButton, note?: string): MembershipMenuItem {
   return {
     id,
@@ -68,9 +67,7 @@ function createItem(id: string, { label, action }: StoryButton, note?: string): 
     note,
     perform: async (services) => {
       if (action.kind === "sendCommands")
-        await notifyOnError(services, () =>
-          dispatchCommand(services, action.commands[0], { ...action, extraCommands: action.commands.slice(1) }),
-        );
+        await dispatchCommand(services, action.commands[0], { ...action, extraCommands: action.commands.slice(1) });
     },
   };
 }

@@ -7,8 +7,8 @@ import { onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfi
 import { REAL_RATE } from "../../layout/timeline/playbackSpeeds.ts";
 import { configForNewRun } from "../../store/membership/membershipView.ts";
 import { createRunInputs } from "../../store/runInputs.ts";
-import { replaceRun } from "../runLifecycle.ts";
-import type { AppServices } from "../services.ts";
+import { intention } from "../intentions/intention.ts";
+import { replaceRun, withCurrentPause } from "../runLifecycle.ts";
 
 const SEARCH_TIME_MS = 100;
 /** The spare capacity is less than one replica's, so that one failure overloads a cluster of any size. */
@@ -57,13 +57,18 @@ function withHeavyLoad({ cluster, workload, ...config }: RunConfig): RunConfig {
   };
 }
 
-export async function restartUnderHeavyLoad(services: AppServices): Promise<void> {
-  const current = configForNewRun(services.store.getState());
+export const restartUnderHeavyLoad = intention(async (turn) => {
+  const current = configForNewRun(turn.store.getState());
   if (current === undefined) return;
   const config = withHeavyLoad(current);
   await replaceRun(
-    services,
-    { inputs: createRunInputs(config), at: OPENS_AT, view: "load", playback: { rate: REAL_RATE, playing: true } },
+    turn,
+    withCurrentPause(turn, {
+      inputs: createRunInputs(config),
+      at: OPENS_AT,
+      view: "load",
+      playback: { rate: REAL_RATE, playing: true },
+    }),
     `Restarted with ${config.workload.searchesPerSecond} searches a second, of ${SEARCH_TIME_MS} ms each. Your run is kept.`,
   );
-}
+});

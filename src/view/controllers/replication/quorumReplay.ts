@@ -10,12 +10,13 @@ import { defaultQuorumSize } from "../../../model/protocol/replication/quorumSiz
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import type { ModeSwitch } from "../../../model/protocol/writes/modeCounts.ts";
 import type { LostWrite } from "../../../model/protocol/writes/writeList.ts";
+import { REAL_RATE } from "../../layout/timeline/playbackSpeeds.ts";
 import type { WhatIfChoice } from "../../store/lessons/whatIfState.ts";
 import type { RunState } from "../../store/runState.ts";
+import { intention } from "../intentions/intention.ts";
 import type { WhatIfOffer } from "../lessons/whatIfPreviews.ts";
-import { type RunRewriter, rewriteRun } from "../runLifecycle.ts";
-import type { AppServices } from "../services.ts";
-import { getRateToRestore, playInRealTime, REAL_TIME_NOTICE } from "../timeline/realTimePlayback.ts";
+import { rewriteRun } from "../runLifecycle.ts";
+import { getRateToRestore, REAL_TIME_NOTICE } from "../timeline/playback.ts";
 import { captureModeResults } from "./replicationMode.ts";
 
 /** True for a partition or crash that the user caused, rather than the script. */
@@ -96,33 +97,23 @@ export function createQuorumWhatIf(facts: RunState, cause: Micros): WhatIfOffer 
   return { question, suggested: [defaultQuorumSize(values.length) - 1], from: ZERO, until: now, end: now, inputsOf };
 }
 
-/** Replays the partition or crash at time `at` with a write quorum of `copies`. */
-export async function replayFaultWithQuorum(services: AppServices, at: Micros, copies: number): Promise<void> {
-  let since = at;
-  const readLosses = async (): Promise<void> => {
-    since = findQuorumStart((await services.session.query("writeList", {})).lost, at);
-  };
-  const rewrite: RunRewriter = (before, now) => {
-    const inputs = withQuorumAtFault(before, at, copies, since);
-    if (inputs === undefined) return "There is no partition or crash to replay.";
-    const start = inputs.commands.find((timed) => !before.commands.includes(timed))?.at ?? at;
-    const modeSwitch: ModeSwitch = { at: start, to: "quorum", earlier: captureModeResults(services, now) };
-    const keepsFaults = inputs.commands.some((timed) => timed.at >= at && !timed.script && isMessageFault(timed));
-    const keptText = keepsFaults ? ", except those on messages" : "";
-    const rate = getRateToRestore(services);
-    return {
-      inputs,
-      at,
-      name: `Replay with a quorum of ${copies}`,
-      isReplay: true,
-      rate,
-      describe: (branch) =>
-        `Your later actions, such as healing, are not repeated${keptText}. The earlier run is kept as “${branch}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,
-      onOpened: async () => {
-        services.store.getState().recordModeSwitch(modeSwitch);
-        await playInRealTime(services);
-      },
-    };
-  };
-  await rewriteRun(services, rewrite, readLosses);
-}
+/** Replays the partition or crash at time `at` with a write quorum of `copies`, and plays it in real time. */
+export const replayFaultWithQuorum = intention(async (turn, at: Micros, copies: number) => {
+  const { run, session, store } = turn;
+  const since = findQuorumStart((await session.query("writeList", {})).lost, at);
+  const { inputs: before } = await session.inputs();
+  const inputs = withQuorumAtFault(before, at, copies, since);
+  if (inputs === undefined) return turn.refuse("There is no partition or crash to replay.");
+  const start = inputs.commands.find((timed) => !before.commands.includes(timed))?.at ?? at;
+  const modeSwitch: ModeSwitch = { at: start, to: "quorum", earlier: captureModeResults(turn) };
+  const keepsFaults = inputs.commands.some((timed) => timed.at >= at && !timed.script && isMessageFault(timed));
+  const keptText = keepsFaults ? ", except those on messages" : "";
+  const rate = getRateToRestore(turn);
+  const describe = (branch: string): string =>
+    `Your later actions, such as healing, are not repeated${keptText}. The earlier run is kept as “${branch}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`;
+  const name = `Replay with a quorum of ${copies}`;
+  if (!(await rewriteRun(turn, () => ({ inputs, at, name, isReplay: true, rate, describe })))) return;
+  store.getState().recordModeSwitch(modeSwitch);
+  await run.setPlaybackRate(REAL_RATE);
+  await run.play();
+});

@@ -6,8 +6,8 @@ import { loadWordTable } from "../../../data/wordVectors/wordTable.ts";
 import type { Command, TimedCommand } from "../../../model/protocol/commands.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
+import { intention } from "../intentions/intention.ts";
 import { rewriteRun } from "../runLifecycle.ts";
-import type { AppServices } from "../services.ts";
 
 type Search = Extract<Command, { kind: "search" }>;
 
@@ -64,16 +64,16 @@ export function describeDroppedSearches(before: RunInputs, inputs: RunInputs): s
   return keptAll ? "" : " Searches whose text is no longer available were skipped.";
 }
 
-export async function replayWithLexicalEmbeddings(services: AppServices): Promise<void> {
-  const retell = (before: RunInputs) => {
+export const replayWithLexicalEmbeddings = intention(async (turn) => {
+  await loadWordTable();
+  await rewriteRun(turn, (before) => {
     const inputs = withLexicalEmbeddings(before);
     return {
       inputs,
       name: "By spelling, from the beginning",
       isReplay: true,
-      describe: (branch: string) =>
+      describe: (branch) =>
         `Products are now embedded by spelling. The earlier run is kept as “${branch}”.${describeDroppedSearches(before, inputs)}`,
     };
-  };
-  await rewriteRun(services, retell, loadWordTable);
-}
+  });
+});

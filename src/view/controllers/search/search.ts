@@ -18,9 +18,9 @@ import { areResultsWithheld, isSearchOpen, selectSearchingClient } from "../../s
 import type { SearchPanelState } from "../../store/search/searchPanelState.ts";
 import type { SearchQuery } from "../../store/search/searchState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { notifyOnError } from "../notifyOnError.ts";
+import { tryCommand } from "../dispatchCommand.ts";
+import { intention } from "../intentions/intention.ts";
 import type { AppServices } from "../services.ts";
-import { tryCommand } from "../tryCommand.ts";
 import {
   createVectorQuery,
   embedImportedText,
@@ -153,27 +153,22 @@ export async function searchOnReplica(services: AppServices, replicaId: ReplicaI
   await openSearch(services);
 }
 
-/**
- * Sends the query from a simulated client, so that the search is part of the run, takes virtual time and can fail.
- * With shards, the page returns to the overview, which does not draw the search's messages, so a paused run resumes.
- * Without shards the run stays paused, so that the user can step through the search.
- */
-export async function sendSearch(services: AppServices): Promise<void> {
-  const { store, session } = services;
-  const state = store.getState();
-  const { config, searchK, isPlaying, notify } = state;
-  const { vector, text, label } = state.query;
-  const client = selectSearchingClient(state);
+const sendQuery = intention(async (turn, { vector, text, label }: SearchQuery, client: ClientId | undefined) => {
+  const { config, searchK, showShard, searchSent } = turn.store.getState();
   if (vector === undefined || client === undefined || config === undefined) return;
   const k = searchK ?? config.workload.k;
-  await notifyOnError(services, async () => {
-    const outcome = await tryCommand(services, { kind: "search", client, values: vector, k, ...searchTextField(text) });
-    if (!outcome.isAccepted) return notify(outcome.problem.message);
-    // One shard has only a part of the answer.
-    state.showShard(undefined);
-    state.searchSent({ clientId: client, at: outcome.at, label });
-    if (state.sharded !== undefined && !isPlaying) await session.play();
-  });
+  const outcome = await tryCommand(turn, { kind: "search", client, values: vector, k, ...searchTextField(text) });
+  if (outcome === undefined) return;
+  if (!outcome.isAccepted) return turn.refuse(outcome.problem.message);
+  // One shard has only a part of the answer.
+  showShard(undefined);
+  searchSent({ clientId: client, at: outcome.at, label });
+});
+
+/** Sends the shown query from a simulated client, so that the search is part of the run, takes virtual time and can fail. */
+export function sendSearch(services: AppServices): Promise<void> {
+  const state = services.store.getState();
+  return sendQuery(services, state.query, selectSearchingClient(state));
 }
 
 /** Shows a search that was sent earlier, under its own query. */

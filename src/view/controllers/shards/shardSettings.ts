@@ -22,6 +22,7 @@ import {
   withRepairDelay,
 } from "../../store/shards/shardConversion.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { intention } from "../intentions/intention.ts";
 import { describeRemovals } from "../replayDifferences.ts";
 import { setReplicationMode } from "../replication/replicationMode.ts";
 import { rewriteRun } from "../runLifecycle.ts";
@@ -34,31 +35,34 @@ export function whyShardingIsLocked(state: ViewState): string | undefined {
 }
 
 /** Opens the run that `convert` derives from the open run. `convert` returns an error message if it cannot. */
-async function replayConverted(
-  services: AppServices,
-  convert: (inputs: RunInputs, at: Micros) => RunInputs | string,
-  nameOf: (shards: ShardsConfig | undefined) => string,
-): Promise<void> {
-  await rewriteRun(services, (before, now) => {
-    const lockReason = whyShardingIsLocked(services.store.getState());
-    if (lockReason !== undefined) return lockReason;
-    const inputs = convert(before, now);
-    if (typeof inputs === "string") return inputs;
-    const name = nameOf(inputs.config.shards);
-    const blocker = before.config.shards === undefined ? getShardedReplayBlocker(before) : undefined;
-    const outcome = blocker === undefined ? "the run was replayed." : `a new run has started. ${blocker}`;
-    const removals = blocker === undefined ? describeRemovals(services, before, inputs, now) : "";
-    const dropped = findOverloadOption(before.config) ? " Retries and load balancing do not apply to shards." : "";
-    return {
-      inputs,
-      name: `${name}, from the beginning`,
-      isReplay: true,
-      describe: (branch) => `${removals} ${name}: ${outcome}${dropped} The earlier run is kept as “${branch}”.`.trim(),
-      // The earlier modes' results describe another cluster.
-      onOpened: async () => services.store.getState().recordModeSwitch(undefined),
-    };
-  });
-}
+const replayConverted = intention(
+  async (
+    turn,
+    convert: (inputs: RunInputs, at: Micros) => RunInputs | string,
+    nameOf: (shards: ShardsConfig | undefined) => string,
+  ) => {
+    const isOpen = await rewriteRun(turn, (before, now) => {
+      const lockReason = whyShardingIsLocked(turn.store.getState());
+      if (lockReason !== undefined) return lockReason;
+      const inputs = convert(before, now);
+      if (typeof inputs === "string") return inputs;
+      const name = nameOf(inputs.config.shards);
+      const blocker = before.config.shards === undefined ? getShardedReplayBlocker(before) : undefined;
+      const outcome = blocker === undefined ? "the run was replayed." : `a new run has started. ${blocker}`;
+      const removals = blocker === undefined ? describeRemovals(turn, before, inputs, now) : "";
+      const dropped = findOverloadOption(before.config) ? " Retries and load balancing do not apply to shards." : "";
+      return {
+        inputs,
+        name: `${name}, from the beginning`,
+        isReplay: true,
+        describe: (branch) =>
+          `${removals} ${name}: ${outcome}${dropped} The earlier run is kept as “${branch}”.`.trim(),
+      };
+    });
+    // The earlier modes' results describe another cluster.
+    if (isOpen) turn.store.getState().recordModeSwitch(undefined);
+  },
+);
 
 /** Replays an unsharded run with shards, or a sharded run without them. */
 export async function toggleSharding(services: AppServices): Promise<void> {
@@ -77,13 +81,12 @@ export async function toggleSharding(services: AppServices): Promise<void> {
 }
 
 /** Replays a sharded run without shards, then sets the replication mode. */
-export async function disableSharding(services: AppServices, mode: ReplicationMode): Promise<void> {
-  await toggleSharding(services);
-  const { shards } = (await services.session.inputs()).inputs.config;
+export const disableSharding = intention(async (turn, mode: ReplicationMode) => {
+  const isSharded = (): boolean => turn.store.getState().sharded !== undefined;
+  if (isSharded()) await toggleSharding(turn);
   // The run is still sharded if a lesson is open or the user cancelled the replay.
-  if (shards === undefined && mode !== services.store.getState().config?.cluster.mode)
-    await setReplicationMode(services, mode);
-}
+  if (!isSharded()) await setReplicationMode(turn, mode);
+});
 
 /** Changes the rule that distributes items over shards: similar items together, or by a hash of their ids. */
 export async function toggleShardingStrategy(services: AppServices): Promise<void> {

@@ -15,6 +15,8 @@ export interface BranchName {
 export interface Branch extends BranchName {
   readonly inputs: RunInputs;
   readonly at: Micros;
+  /** How far the branch had been simulated, if that is later than `at`. */
+  readonly end?: Micros | undefined;
 }
 
 export const FIRST_BRANCH: BranchName = { id: 1, name: "First run" };

@@ -50,7 +50,7 @@ function convertRedoToBranches(state: BranchState): Pick<UiState, "branches" | "
   let { branches, lastBranchId } = state;
   const usedIds = new Set(branches.map(({ id }) => id));
   // The step that was undone first contains the whole branch; later ones contain only a part of it.
-  for (const { branch, inputs, at, siblings = [] } of state.redoRuns) {
+  for (const { branch, inputs, at, end, siblings = [] } of state.redoRuns) {
     for (const sibling of siblings) if (!usedIds.has(sibling.id)) branches = withBranch(branches, sibling);
     if (branch === undefined || usedIds.has(branch.id)) continue;
     usedIds.add(branch.id);
@@ -59,7 +59,7 @@ function convertRedoToBranches(state: BranchState): Pick<UiState, "branches" | "
     const name = isOpen
       ? { ...branch, id: lastBranchId, name: `${branch.name}, undone at ${formatClock(at)}` }
       : branch;
-    branches = withBranch(branches, { ...name, inputs, at });
+    branches = withBranch(branches, { ...name, inputs, at, end });
   }
   return { branches, lastBranchId, redoRuns: [] };
 }
@@ -73,10 +73,11 @@ function inheritModeSwitch({ modeSwitch }: BranchName, { at, isReplay }: Undoabl
 export function recordChange(state: BranchState, change: UndoableChange): Partial<UiState> {
   const history = convertRedoToBranches(state);
   const { currentBranch, scenario } = state;
-  const step: SavedRun = { inputs: change.before, at: change.at, scenario, branch: currentBranch, rate: change.rate };
+  const { before: inputs, at, end, rate } = change;
+  const step: SavedRun = { inputs, at, end, scenario, branch: currentBranch, rate };
   const undoRuns = withStep(state.undoRuns, step);
   if (!startsNewBranch(change)) return { ...history, undoRuns };
-  const oldBranch = { ...currentBranch, inputs: change.before, at: change.end };
+  const oldBranch = { ...currentBranch, inputs, at: end };
   const lastBranchId = history.lastBranchId + 1;
   return {
     ...history,
@@ -123,7 +124,7 @@ function activateBranch(
   if (current.id === currentBranch.id) return { branches, currentBranch };
   const others = branches.filter(({ id }) => id !== current.id);
   return {
-    branches: withBranch(others, { ...currentBranch, inputs: previous.inputs, at: previous.at }),
+    branches: withBranch(others, { ...currentBranch, inputs: previous.inputs, at: previous.at, end: previous.end }),
     currentBranch: current,
   };
 }

@@ -22,6 +22,8 @@ export interface ViolationView {
 export interface SavedRun {
   readonly inputs: RunInputs;
   readonly at: Micros;
+  /** How far the run had been simulated, if that is later than `at`. */
+  readonly end?: Micros | undefined;
   readonly branch?: BranchName | undefined;
   /** The other branches of the run, if another run was opened instead of it. */
   readonly siblings?: readonly Branch[] | undefined;

@@ -2,15 +2,19 @@
 
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
+import type { ClusterSession, SessionActivity } from "../../../model/protocol/session.ts";
+import { IntentionQueue } from "../../controllers/intentions/intentionQueue.ts";
 import type { FrameCollector } from "../../store/frameCollector.ts";
+import { FrameFeed } from "../../store/frameFeed.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
-import { createViewStore, type ViewStore } from "../../store/viewStore.ts";
+import { createViewStore } from "../../store/viewStore.ts";
+import { dropRepeatsWhileBusy } from "../shared/actions/keyboard.ts";
 import { stripContentParams } from "../shared/browser/pageUrl.ts";
 import { resolveTheme } from "../shared/browser/theme.ts";
 import { readViewportSize } from "../shared/browser/useViewport.ts";
 import { Button } from "../shared/controls/Button.tsx";
 import type { AppServices } from "../shared/hooks/appContext.ts";
-import { type FrameLoopOptions, startFrameLoop } from "../shared/startup/frameLoop.ts";
+import { startFrameLoop } from "../shared/startup/frameLoop.ts";
 import { App } from "./App.tsx";
 import "../shared/styles/page.css";
 import "./app.css";
@@ -53,17 +57,20 @@ function StartupError({ reason, isTimeout }: StartupFailure) {
   );
 }
 
-/** Creates the view store, and starts the frame loop that fills it. */
-export function connectStore(
-  session: FrameLoopOptions["session"],
+/** Creates the view store, starts the frame loop that fills it, and hands the control of the run to the intentions. */
+export function connectSession(
+  session: ClusterSession & SessionActivity,
   frames: FrameSource,
   collector?: FrameCollector,
-): ViewStore {
+): Pick<AppServices, "session" | "intentions" | "frames" | "store"> {
   const store = createViewStore();
   // A link is restored before the page mounts. An iframe refuses its views only then, so that the notice stays.
   store.getState().viewportChanged({ size: readViewportSize(), isEmbedded: false });
-  startFrameLoop({ session, frames, store, collector });
-  return store;
+  const feed = new FrameFeed({ session, frames, store }, collector);
+  startFrameLoop({ session, feed, frames, store });
+  const intentions = new IntentionQueue(session, store, feed);
+  dropRepeatsWhileBusy(intentions);
+  return { session, intentions, frames, store };
 }
 
 /** Renders the page. The stage is already drawn when this returns, so that it never disappears from the screen. */

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../../../src/host/firstRun.ts";
 import { HostedSession } from "../../../../src/host/session.ts";
-import { queueConfigChange } from "../../../../src/view/controllers/config/configQueue.ts";
+import { submitConfigChange } from "../../../../src/view/controllers/config/changeConfig.ts";
 import { FrameSource } from "../../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../../src/view/ui/shared/hooks/appContext.ts";
@@ -42,11 +42,11 @@ describe("a configuration change", () => {
   it("builds on the previous change, not on the displayed configuration", async () => {
     const { services, session, pictures } = await aPage();
     const before = services.frames.latest?.config.workload;
-    const writes = queueConfigChange(services, ({ workload: { readsPerSecond, searchesPerSecond } }) => ({
+    const writes = submitConfigChange(services, ({ workload: { readsPerSecond, searchesPerSecond } }) => ({
       kind: "setRates",
       rates: { readsPerSecond, searchesPerSecond, writesPerSecond: 11 },
     }));
-    const searches = queueConfigChange(services, ({ workload: { readsPerSecond, writesPerSecond } }) => ({
+    const searches = submitConfigChange(services, ({ workload: { readsPerSecond, writesPerSecond } }) => ({
       kind: "setRates",
       rates: { readsPerSecond, writesPerSecond, searchesPerSecond: 7 },
     }));
@@ -60,10 +60,10 @@ describe("a configuration change", () => {
 
   it("returns its error when rejected and does not block later changes", async () => {
     const { services, session, pictures } = await aPage();
-    const refused = queueConfigChange(services, () => ({ kind: "setQuorum", writeQuorum: 99, readQuorum: 1 }));
-    const unasked = queueConfigChange(services, () => "not like this");
-    const nothing = queueConfigChange(services, () => undefined);
-    const taken = queueConfigChange(services, () => ({ kind: "setQuorum", writeQuorum: 3, readQuorum: 1 }));
+    const refused = submitConfigChange(services, () => ({ kind: "setQuorum", writeQuorum: 99, readQuorum: 1 }));
+    const unasked = submitConfigChange(services, () => "not like this");
+    const nothing = submitConfigChange(services, () => undefined);
+    const taken = submitConfigChange(services, () => ({ kind: "setQuorum", writeQuorum: 3, readQuorum: 1 }));
     await pictures(Promise.all([refused, unasked, nothing, taken]));
     expect(await refused).toMatch(/\w/);
     expect(await unasked).toBe("not like this");

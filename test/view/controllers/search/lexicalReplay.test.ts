@@ -6,12 +6,12 @@ import { datasetForWorkload } from "../../../../src/data/datasets/dataset.ts";
 import { embedProduct, embedQuery } from "../../../../src/data/datasets/embedQuery.ts";
 import { loadWordTable } from "../../../../src/data/wordVectors/wordTable.ts";
 import { firstPageRun } from "../../../../src/model/protocol/config/defaults.ts";
+import { tryCommand } from "../../../../src/view/controllers/dispatchCommand.ts";
 import {
   describeDroppedSearches,
   replayWithLexicalEmbeddings,
   withLexicalEmbeddings,
 } from "../../../../src/view/controllers/search/lexicalReplay.ts";
-import { tryCommand } from "../../../../src/view/controllers/tryCommand.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 
 beforeAll(loadWordTable);

@@ -14,7 +14,7 @@ interface VectorsInUse {
   readonly scheduleUnload: () => void;
 }
 
-const usageByServices = new WeakMap<AppServices, VectorsInUse>();
+const usageByPage = new WeakMap<AppServices["store"], VectorsInUse>();
 
 function datasetsOf({ inputs, siblings = [] }: SavedRun): readonly DatasetName[] {
   return [inputs, ...siblings.map((branch) => branch.inputs)].map(({ config }) => config.workload.dataset);
@@ -49,13 +49,13 @@ function trackUsage(services: AppServices): VectorsInUse {
     if (!isSame) scheduleUnload();
   });
   const usage = { openingDatasets, scheduleUnload };
-  usageByServices.set(services, usage);
+  usageByPage.set(services.store, usage);
   return usage;
 }
 
 /** Keeps loaded vectors in memory while `open` opens a run with them, and then as long as some run needs them. */
 export async function withVectors(services: AppServices, table: LoadedTable, open: () => Promise<void>): Promise<void> {
-  const { openingDatasets, scheduleUnload } = usageByServices.get(services) ?? trackUsage(services);
+  const { openingDatasets, scheduleUnload } = usageByPage.get(services.store) ?? trackUsage(services);
   registerLoadedTable(table);
   openingDatasets.add(table.data);
   try {

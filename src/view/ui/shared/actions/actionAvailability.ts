@@ -2,14 +2,12 @@
 import { showsSlides } from "../../../store/lessons/lessonText.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { Action } from "./actionTypes.ts";
-import { whyActionUnavailable } from "./performAction.ts";
+import { whyActionNotAllowed, whyActionUnavailable } from "./performAction.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 export function getUnavailableReason(action: Action, state: ViewState): string | undefined {
   const blockedReason = action.blockedReason?.(state) ?? whyActionUnavailable(action, state);
   if (blockedReason !== undefined) return blockedReason;
   if (showsSlides(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
-  if (action.isAllowed(state)) return undefined;
-  const reason = action.notAllowedReason ?? UNAVAILABLE.noRun;
-  return state.runError === undefined ? reason : UNAVAILABLE.noRun;
+  return action.isAllowed(state) ? undefined : whyActionNotAllowed(action, state);
 }

@@ -96,7 +96,7 @@ export interface ActionRecord {
   readonly feature?: Feature | undefined;
   /** Any other reason why the action has no meaning in what the page shows. It has the same effect as `feature`. */
   readonly unavailableReason?: (state: ViewState) => string | undefined;
-  /** False while there is nothing to act on. The action's controls are then disabled, and its key does nothing. */
+  /** False while there is nothing to act on. The action's controls are then disabled. */
   readonly isAllowed: (state: ViewState) => boolean;
   /** Explains why `isAllowed` is false during a healthy run. */
   readonly notAllowedReason?: string;
@@ -104,6 +104,8 @@ export interface ActionRecord {
   readonly blockedReason?: (state: ViewState) => string | undefined;
   /** Whether the list of shortcuts shows the key now. Defaults to true. */
   readonly isKeyListed?: (state: ViewState) => boolean;
+  /** Set if the action changes or moves the run. It then waits for its turn, and is checked only when that has come. */
+  readonly isIntention?: true;
   readonly keepsPreview?: boolean;
   /**
    * True if the action leaves Compare and the drill open, or the one view that it leaves open. Any other action closes
@@ -117,7 +119,7 @@ export interface ActionRecord {
   readonly whenPresenting?: "keepsKey" | "unavailable";
   /** True if the key also works in an iframe, which has no room for what most actions open. */
   readonly keepsKeyWhenEmbedded?: boolean;
-  readonly perform: (services: AppServices) => void | Promise<void>;
+  readonly perform: (services: AppServices) => unknown;
 }
 
 export type ActionRecords = Partial<Record<RecordId, ActionRecord>>;

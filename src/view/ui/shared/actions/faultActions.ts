@@ -1,7 +1,7 @@
 /** The actions that cause and end faults. */
 
 import { createKillCommand } from "../../../../model/protocol/commands.ts";
-import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
+import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { listPowerCommands, type PowerState } from "../../../store/faults/powerCommands.ts";
 import { pickMachineToKill } from "../../../store/shards/shardedSelectors.ts";
@@ -16,6 +16,7 @@ function createPowerAction(power: PowerState, description: string): ActionRecord
     help: { description, synonyms: ["power outage", "blackout", "everything"] },
     isAllowed: (state) => hasRun(state) && listPowerCommands(state, power).length > 0,
     notAllowedReason: `Everything is already ${power}.`,
+    isIntention: true,
     perform: async (services) =>
       (await import("../../../controllers/faults/clusterPower.ts")).setClusterPower(services, power),
   };
@@ -37,11 +38,11 @@ export const FAULT_ACTIONS = {
     notAllowedReason: "There is nothing to kill right now.",
     whenPresenting: "keepsKey",
     keepsKeyWhenEmbedded: true,
+    isIntention: true,
     perform: async (services) => {
-      const state = getLatestState(services);
+      const state = services.store.getState();
       const target = isShardOverview(state) ? pickMachineToKill(state) : pickReplicaToKill(state)?.replicaId;
-      if (target !== undefined)
-        await dispatchCommand(services, createKillCommand(target), { resume: "whenPresenting" });
+      if (target !== undefined) await dispatchCommand(services, createKillCommand(target));
     },
   },
   partition: {
@@ -61,9 +62,8 @@ export const FAULT_ACTIONS = {
     notAllowedReason: "There is no partition.",
     whenPresenting: "keepsKey",
     keepsKeyWhenEmbedded: true,
-    perform: async (services) => {
-      await dispatchCommand(services, { kind: "heal" }, { resume: "whenPresenting" });
-    },
+    isIntention: true,
+    perform: (services) => dispatchCommand(services, { kind: "heal" }),
   },
   gameDay: {
     name: "Inject random faults…",
@@ -83,6 +83,7 @@ export const FAULT_ACTIONS = {
       synonyms: ["metastable", "goodput", "queues", "incident"],
     },
     isAllowed: hasConfig,
+    isIntention: true,
     perform: async (services) => (await import("../../../controllers/overload/rushHour.ts")).startRushHour(services),
   },
   badImport: {
@@ -93,6 +94,7 @@ export const FAULT_ACTIONS = {
       synonyms: ["point-in-time recovery", "PITR", "RPO"],
     },
     isAllowed: hasConfig,
+    isIntention: true,
     perform: async (services) => (await import("../../../controllers/backups/badImport.ts")).startBadImport(services),
   },
 } satisfies ActionRecords;

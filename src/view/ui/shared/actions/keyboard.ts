@@ -89,6 +89,17 @@ function listenToKeys(services: AppServices): () => void {
   return () => lifetime.abort();
 }
 
+/** A held key repeats faster than a slow machine takes steps, and the playhead should stop when the key is released. */
+export function dropRepeatsWhileBusy(intentions: AppServices["intentions"]): void {
+  const onKey = (event: KeyboardEvent): void => {
+    if (!event.repeat || !intentions.isBusy || event.key === "Tab") return;
+    if (isKeyHandledByTarget(event.target, event.key, true)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  window.addEventListener("keydown", onKey, { capture: true });
+}
+
 /**
  * Performs a shortcut pressed before the app was ready. The key may be followed by a digit for the list that it opens,
  * or by text for the search field.

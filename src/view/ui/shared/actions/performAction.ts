@@ -1,16 +1,17 @@
 /** Performs registered user actions, and formats their names and shortcuts. */
 
-import { getLatestState } from "../../../controllers/dispatchCommand.ts";
-import { afterPreview } from "../../../controllers/lessons/closePreview.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { selectUnsupportedReason } from "../../../store/featureSupport.ts";
 import { selectItemNoun } from "../../../store/itemNoun.ts";
 import { isShardOverview, type ShardSelection } from "../../../store/shards/shardSelection.ts";
+import { selectShownPlaying } from "../../../store/timeline/pendingActions.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView } from "../../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import type { Action } from "./actionTypes.ts";
+import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 /** The name of an action, which can depend on the cluster type, on the dataset, and on whether all shards are shown. */
 export function getActionName(
@@ -31,22 +32,40 @@ export function closesPageView({ keepsPage }: Action, { view }: ViewState): bool
   return isPageView(view) && keepsPage !== true && keepsPage !== view;
 }
 
-/** Executes an action if it is possible now. If a lesson or the cluster prevents it, a notice gives the reason. */
+/** Executes an action if it is possible. If a lesson or the cluster prevents it, a notice gives the reason. */
 export async function performAction(action: Action, services: AppServices): Promise<void> {
-  if (closesPageView(action, services.store.getState())) services.store.getState().closePageViews();
-  if (action.keepsPreview === true) return await performNow(action, services);
-  // A preview is always paused, so the button says "Play" even if the real run was playing.
-  const isPlay = action.id === "playPause" && services.store.getState().preview !== undefined;
-  await afterPreview(services, async () =>
-    isPlay && getLatestState(services).isPlaying ? undefined : performNow(action, services),
-  );
+  const { store } = services;
+  if (closesPageView(action, store.getState())) store.getState().closePageViews();
+  const state = store.getState();
+  const closesPreview = action.keepsPreview !== true && state.preview !== undefined;
+  if (action.id === "playPause") return await togglePlayback(action, services, closesPreview);
+  if (action.isIntention || closesPreview) return await performInTurn(services, action);
+  if (action.keepsPreview !== true) state.resetWhatIf();
+  const reason = action.blockedReason?.(state) ?? whyActionUnavailable(action, state);
+  if (reason !== undefined) state.notify(reason);
+  else if (action.isAllowed(state)) await notifyOnError(services, () => action.perform(services));
 }
 
-async function performNow(action: Action, services: AppServices): Promise<void> {
-  const state = services.store.getState();
+const performInTurn = intention(async (turn, action: Action, isPlay: boolean = false) => {
+  const state = turn.store.getState();
   const reason = action.blockedReason?.(state) ?? whyActionUnavailable(action, state);
-  if (reason !== undefined) return state.notify(reason);
-  if (action.isAllowed(getLatestState(services))) await notifyOnError(services, () => action.perform(services));
+  if (reason !== undefined) return turn.refuse(reason);
+  if (!action.isAllowed(state)) return turn.refuse(whyActionNotAllowed(action, state));
+  if (!(isPlay && state.isPlaying)) await action.perform(turn);
+});
+
+/** The reason why `isAllowed` is false. */
+export function whyActionNotAllowed({ notAllowedReason }: Action, { runError }: ViewState): string {
+  return (runError === undefined ? notAllowedReason : undefined) ?? UNAVAILABLE.noRun;
+}
+
+/** The button changes at once. A preview is always paused, so there it says "Play" even if the real run plays. */
+async function togglePlayback(action: Action, services: AppServices, isPreviewed: boolean): Promise<void> {
+  const { store, intentions } = services;
+  const choice = { isPlaying: !selectShownPlaying(store.getState()) };
+  store.getState().choosePlaying(choice);
+  await intentions.track(() => void performInTurn(services, action, isPreviewed));
+  if (store.getState().playChoice === choice) store.getState().choosePlaying(undefined);
 }
 
 /** A key as text for the list of keyboard shortcuts, such as "Ctrl + Z". */

@@ -115,6 +115,7 @@ export const RUN_ACTIONS = {
     group: "Run",
     help: { description: "Play the same run from the beginning", synonyms: ["replay"] },
     isAllowed: hasConfig,
+    isIntention: true,
     perform: restartRun,
   },
   startAfresh: {
@@ -122,6 +123,7 @@ export const RUN_ACTIONS = {
     group: "Run",
     help: { description: "Start again with three replicas", synonyms: ["new", "defaults"] },
     isAllowed: hasConfig,
+    isIntention: true,
     perform: startDefaultRun,
   },
   endScript: {
@@ -130,6 +132,7 @@ export const RUN_ACTIONS = {
     help: { description: "Continue without the scenario’s script", synonyms: ["story"] },
     isAllowed: (state) => hasRun(state) && state.extent.scriptEnd !== undefined && !isPuzzleOpen(state),
     notAllowedReason: "There is no script to stop.",
+    isIntention: true,
     perform: endScript,
   },
   leaveLessons: {
@@ -138,6 +141,7 @@ export const RUN_ACTIONS = {
     help: { description: "Return to your own cluster", synonyms: ["exit", "quit"] },
     isAllowed: ({ scenario }) => scenario !== undefined,
     notAllowedReason: "No lesson is open.",
+    isIntention: true,
     perform: leaveLessons,
   },
   seed: {
@@ -154,6 +158,7 @@ export const RUN_ACTIONS = {
     help: { description: "Revert your last change", synonyms: [] },
     isAllowed: ({ undoRuns }) => undoRuns.length > 0,
     notAllowedReason: "There is nothing to undo.",
+    isIntention: true,
     perform: undoRun,
   },
   redo: {
@@ -163,6 +168,7 @@ export const RUN_ACTIONS = {
     help: { description: "Repeat the change that you undid", synonyms: [] },
     isAllowed: ({ redoRuns }) => redoRuns.length > 0,
     notAllowedReason: "There is nothing to redo.",
+    isIntention: true,
     perform: redoRun,
   },
 } satisfies ActionRecords;

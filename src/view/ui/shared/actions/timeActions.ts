@@ -1,7 +1,8 @@
 /** The actions that play, pause and seek. */
 
-import { getLatestState } from "../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { takeStep } from "../../../controllers/steps/steps.ts";
+import { pauseRun, playRun, setPlaybackRate } from "../../../controllers/timeline/playback.ts";
 import {
   seekToLatest,
   seekToNextKeyEvent,
@@ -30,7 +31,8 @@ export const TIME_ACTIONS = {
     isAllowed: hasRun,
     blockedReason: getLessonPauseReason,
     keepsKeyWhenEmbedded: true,
-    perform: (services) => (getLatestState(services).isPlaying ? services.session.pause() : services.session.play()),
+    isIntention: true,
+    perform: (services) => (services.store.getState().isPlaying ? pauseRun(services) : playRun(services)),
   },
   step: {
     name: "Step forward",
@@ -39,6 +41,7 @@ export const TIME_ACTIONS = {
     help: { description: "Go to the next change, and say what happened", synonyms: ["next"] },
     isAllowed: hasRun,
     blockedReason: getLessonPauseReason,
+    isIntention: true,
     perform: (services) => takeStep(services, "next"),
   },
   stepBack: {
@@ -47,6 +50,7 @@ export const TIME_ACTIONS = {
     group: "Time",
     help: { description: "Return to the previous change", synonyms: ["rewind"] },
     ...AFTER_FIRST_EVENT,
+    isIntention: true,
     perform: (services) => takeStep(services, "back"),
   },
   nextEvent: {
@@ -55,13 +59,15 @@ export const TIME_ACTIONS = {
     help: { description: "Process the next event, even an invisible one", synonyms: [] },
     isAllowed: hasRun,
     blockedReason: getLessonPauseReason,
-    perform: ({ session }) => session.step(),
+    isIntention: true,
+    perform: intention(({ run }) => run.step()),
   },
   previousEvent: {
     name: "Step back one event",
     group: "Time",
     help: { description: "Return to the previous event", synonyms: [] },
     ...AFTER_FIRST_EVENT,
+    isIntention: true,
     perform: stepBack,
   },
   turnBefore: {
@@ -71,6 +77,7 @@ export const TIME_ACTIONS = {
     help: { description: "Rewind to the last important moment", synonyms: ["back"] },
     isAllowed: (state) => hasRun(state) && state.virtualNow > 0,
     notAllowedReason: "The run is at its start.",
+    isIntention: true,
     perform: seekToPreviousKeyEvent,
   },
   turnAfter: {
@@ -80,6 +87,7 @@ export const TIME_ACTIONS = {
     help: { description: "Skip to the next important moment", synonyms: ["forward"] },
     isAllowed: hasRun,
     blockedReason: getLessonPauseReason,
+    isIntention: true,
     perform: seekToNextKeyEvent,
   },
   skipAhead: {
@@ -90,7 +98,8 @@ export const TIME_ACTIONS = {
     isAllowed: (state) => hasRun(state) && findNextCountdown(state) !== undefined,
     notAllowedReason: "No countdown is running.",
     blockedReason: getLessonPauseReason,
-    perform: (services) => skipCountdown(services, findNextCountdown(getLatestState(services))),
+    isIntention: true,
+    perform: (services) => skipCountdown(services, findNextCountdown(services.store.getState())),
   },
   jump: {
     name: "Go to time…",
@@ -115,6 +124,7 @@ export const TIME_ACTIONS = {
     help: { description: "Return to the latest point in the run", synonyms: ["live"] },
     isAllowed: (state) => hasRun(state) && state.virtualNow < state.extent.end,
     notAllowedReason: "You are already there.",
+    isIntention: true,
     perform: seekToLatest,
   },
   slowReal: {
@@ -123,7 +133,8 @@ export const TIME_ACTIONS = {
     group: "Time",
     help: { description: "Slow motion is 20 times slower", synonyms: ["speed"] },
     isAllowed: hasRun,
+    isIntention: true,
     perform: (services) =>
-      services.session.setPlaybackRate(getLatestState(services).playbackRate === SLOW_RATE ? REAL_RATE : SLOW_RATE),
+      setPlaybackRate(services, services.store.getState().playbackRate === SLOW_RATE ? REAL_RATE : SLOW_RATE),
   },
 } satisfies ActionRecords;

@@ -178,6 +178,7 @@ export const VIEW_ACTIONS = {
     group: "Run",
     help: { description: "Stop or resume the background requests", synonyms: ["workload", "quiet", "silence"] },
     isAllowed: hasRun,
+    isIntention: true,
     perform: async (services) => (await import("../../../controllers/config/otherTraffic.ts")).toggleTraffic(services),
   },
   events: {

@@ -1,12 +1,12 @@
 /** The cluster form, filled in from the open run. */
 import { type ReactNode, useEffect, useState } from "react";
 import type { ShardedClusterSize } from "../../../../model/protocol/shards/shardingCapacity.ts";
-import { describeConfig, readOpenConfig } from "../../../controllers/config/openCluster.ts";
+import { type OpenCluster, readOpenCluster } from "../../../controllers/config/openCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { whyShardingIsLocked } from "../../../controllers/shards/shardSettings.ts";
 import { useCloseDialog, useServices, useViewState } from "../hooks/appContext.ts";
 import { ClusterFormDialog } from "./ClusterFormDialog.tsx";
-import { type OpenCluster, startCluster } from "./startCluster.ts";
+import { startCluster } from "./startCluster.ts";
 
 /** `size` replaces the open run's numbers of shards and machines in the form. */
 export function StageClusterDialog({ size }: { readonly size: ShardedClusterSize | undefined }): ReactNode {
@@ -16,10 +16,7 @@ export function StageClusterDialog({ size }: { readonly size: ShardedClusterSize
   const [openCluster, setOpenCluster] = useState<OpenCluster>();
   useEffect(() => {
     let isMounted = true;
-    void notifyOnError(services, async () => {
-      const config = await readOpenConfig(services);
-      return { config, setup: describeConfig(config) };
-    }).then((loaded) => {
+    void readOpenCluster(services).then((loaded) => {
       if (isMounted && loaded === undefined) close();
       else if (isMounted) setOpenCluster(loaded);
     });

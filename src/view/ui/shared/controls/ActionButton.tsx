@@ -13,7 +13,11 @@ export function useAction(id: ActionId) {
   const services = useServices();
   const action = actionById(id);
   const unavailable = useViewState((state) => whyActionUnavailable(action, state));
-  const isAllowed = useViewState(action.isAllowed) && unavailable === undefined;
+  // During a replay nobody knows yet what will be possible after it.
+  const mayBeAllowed = useViewState(
+    (state) => action.isAllowed(state) || (action.isIntention === true && state.loadProgress !== undefined),
+  );
+  const isAllowed = mayBeAllowed && unavailable === undefined;
   const name = useViewState((state) => getActionName(action, state));
   return { action, name, isAllowed, unavailable, perform: () => void performAction(action, services) };
 }

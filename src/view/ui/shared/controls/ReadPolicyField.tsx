@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { ReadPolicy } from "../../../../model/protocol/config/config.ts";
-import { changeConfig } from "../../../controllers/dispatchCommand.ts";
+import { changeConfig } from "../../../controllers/config/changeConfig.ts";
 import { READ_POLICY_LABELS } from "../../../narration/events/commandText.ts";
 import { useServices } from "../hooks/appContext.ts";
 import { SelectField } from "./SelectField.tsx";

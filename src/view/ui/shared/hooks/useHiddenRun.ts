@@ -1,35 +1,42 @@
 /** Pauses the open run while Compare or the drill hides it. */
 
 import { useEffect } from "react";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { isWatchingDrillRun } from "../../../store/layout/layers.ts";
-import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView } from "../../../store/views.ts";
 import type { AppServices } from "./appContext.ts";
 
 /** The pages whose own run was playing when it was hidden. This outlasts a switch between the two views. */
-const interrupted = new WeakSet<AppServices>();
+const interrupted = new WeakSet<AppServices["store"]>();
+
+const pauseHiddenRun = intention(async ({ run, store }) => {
+  const { view, isPlaying, scenario } = store.getState();
+  if (!isPlaying || !isPageView(view)) return;
+  if (scenario?.drillResult === undefined) interrupted.add(store);
+  await run.pause();
+});
+
+const resumeHiddenRun = intention(
+  async ({ run, store }, isLessonLoading: boolean) => {
+    // A lesson or puzzle that was started from here decides for itself when it plays.
+    if (interrupted.delete(store) && !isLessonLoading) await run.play();
+  },
+  { isBlind: true },
+);
 
 export function useHiddenRun(services: AppServices): void {
   useEffect(() => {
-    const { store, session } = services;
+    const { store } = services;
+    void pauseHiddenRun(services);
     // A run may also start to play later, because the user's own run is restored behind the view.
-    const pause = (state: ViewState, wasPlaying: boolean): void => {
-      if (!state.isPlaying) return;
-      if (!wasPlaying && state.scenario?.drillResult === undefined) interrupted.add(services);
-      void notifyOnError(services, () => session.pause());
-    };
-    pause(store.getState(), false);
     const unsubscribe = store.subscribe((next, before) => {
-      if (isPageView(next.view)) pause(next, before.isPlaying);
+      if (isPageView(next.view) && next.isPlaying && !before.isPlaying) void pauseHiddenRun(services);
     });
     return () => {
       unsubscribe();
       const state = store.getState();
-      if (isWatchingDrillRun(state) || isPageView(state.view)) return;
-      // A lesson or puzzle that was started from here decides for itself when it plays.
-      if (interrupted.delete(services) && state.loadingScenario === undefined)
-        void notifyOnError(services, () => session.play());
+      if (!isWatchingDrillRun(state) && !isPageView(state.view))
+        void resumeHiddenRun(services, state.loadingScenario !== undefined);
     };
   }, [services]);
 }

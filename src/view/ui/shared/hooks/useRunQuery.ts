@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { deepEqual } from "../../../../base/equality.ts";
 import { errorMessage } from "../../../../base/formatText.ts";
-import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../model/protocol/session.ts";
 import { useServices, useViewState } from "./appContext.ts";
 import { reportOutdated } from "./diagramLag.ts";
 import { pollOnRunChange } from "./pollOnRunChange.ts";
@@ -14,7 +14,7 @@ export interface RunQueryResult<Answer> {
   readonly problem?: string;
 }
 
-type RunQuery<Answer> = (session: ClusterSession) => Promise<Answer>;
+type RunQuery<Answer> = (session: SessionReader) => Promise<Answer>;
 
 interface RunQueryOptions {
   readonly intervalMs?: number;

@@ -14,11 +14,9 @@
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { ClusterSession, SessionActivity } from "../../../../model/protocol/session.ts";
+import type { SessionActivity } from "../../../../model/protocol/session.ts";
 import { controllerStories, regionStories } from "../../../narration/lazyStories.ts";
-import { createFrameApplier } from "../../../store/applyFrame.ts";
-import { selectFollowedId } from "../../../store/following/followedItem.ts";
-import { FrameCollector } from "../../../store/frameCollector.ts";
+import { type FrameFeed, hasOtherHistory } from "../../../store/frameFeed.ts";
 import { type FrameSource, KEY_FRAME_INTERVAL_MS } from "../../../store/frameSource.ts";
 import type { ViewStore } from "../../../store/viewStore.ts";
 import { REDUCED_MOTION_QUERY } from "../browser/reducedMotion.ts";
@@ -88,29 +86,16 @@ const browserClock: FrameClock = {
 };
 
 export interface FrameLoopOptions {
-  readonly session: Pick<ClusterSession, "pull" | "showShard"> & SessionActivity;
+  readonly session: SessionActivity;
+  readonly feed: FrameFeed;
   readonly frames: FrameSource;
   readonly store: ViewStore;
   readonly clock?: FrameClock;
-  /** Holds what earlier frames have delivered, if the run was already playing. */
-  readonly collector?: FrameCollector | undefined;
-}
-
-/** The session's current frame, about the shard that the user has opened. */
-export async function pullFrame(session: Pick<ClusterSession, "pull" | "showShard">, store: ViewStore): Promise<Frame> {
-  const { shard, sharded } = store.getState();
-  if (shard !== undefined && shard !== sharded?.selectedShard) await session.showShard(shard);
-  return await session.pull(selectFollowedId(store.getState()));
 }
 
 /** True for a command issued by the user, rather than by a script, random faults or an expiring fault. */
 function isUserCommand({ fact }: ClusterEvent): boolean {
   return fact.kind === "commandDone" && fact.by === undefined;
-}
-
-/** True if the frames show different shards or different previews. */
-function hasOtherHistory(before: Frame | undefined, frame: Frame): boolean {
-  return before?.sharded?.selectedShard !== frame.sharded?.selectedShard || before?.preview !== frame.preview;
 }
 
 /** True if a user action took effect between the two frames. */
@@ -137,14 +122,7 @@ function isInProgress({ isPlaying, loadProgress, indexProgress, runError, isTrac
 }
 
 /** Pulls one frame per screen refresh for as long as anything may change. Returns a function that stops the loop. */
-export function startFrameLoop({
-  session,
-  frames,
-  store,
-  clock = browserClock,
-  collector = new FrameCollector(),
-}: FrameLoopOptions): () => void {
-  const apply = createFrameApplier(store);
+export function startFrameLoop({ session, feed, frames, store, clock = browserClock }: FrameLoopOptions): () => void {
   let storyRequest: Promise<void> | undefined;
   let regionRequest: Promise<void> | undefined;
   let isPulling = false;
@@ -172,11 +150,9 @@ export function startFrameLoop({
   };
 
   const flushToStore = () => {
-    const batch = collector.take();
-    if (batch === undefined) return;
     isApplying = true;
     try {
-      apply(batch);
+      feed.flush();
     } finally {
       isApplying = false;
     }
@@ -184,11 +160,14 @@ export function startFrameLoop({
 
   const move = async (tween: StepTween, frame: Frame) => {
     const began = clock.now();
-    for (let share = 0; share < 1 && !isStopped; share = (clock.now() - began) / tween.durationMs) {
+    for (
+      let share = 0;
+      share < 1 && !isStopped && frame === feed.newest;
+      share = (clock.now() - began) / tween.durationMs
+    ) {
       frames.show(tween.frameAt(share));
       await new Promise<void>((resolve) => clock.beforePaint(resolve));
     }
-    frames.publish(frame);
   };
 
   const pull = async () => {
@@ -196,17 +175,14 @@ export function startFrameLoop({
     isPulling = true;
     if (clock.now() - activeAt >= SETTLE_MS) finalFrames += 1;
     try {
-      const frame = await pullFrame(session, store);
+      const frame = await feed.pull();
       if (isStopped) return;
       if (session.isBusy || isInProgress(frame)) wake();
-      // The frames collected until now belong to another history, so the store gets them before the new frame.
-      if (hasOtherHistory(frames.latest, frame)) flushToStore();
       // A new state object makes the components select their story again.
       if (frame.controller !== undefined && storyRequest === undefined)
         storyRequest = retryWithBackoff(controllerStories.load).then(store.getState().storiesLoaded);
       if (frame.config.cluster.regions.length > 0 && regionRequest === undefined)
         regionRequest = retryWithBackoff(regionStories.load).then(store.getState().storiesLoaded);
-      collector.add(frame);
       const now = clock.now();
       const updatesStore =
         needsImmediateUpdate(frame) || finalFrames === 1 || now - flushedAt >= STORE_UPDATE_INTERVAL_MS;
@@ -215,8 +191,10 @@ export function startFrameLoop({
       if (updatesStore) flushedAt = now;
       const animates = !frame.isPlaying && clock.isCalm?.() === false && !clock.isHidden();
       const tween = animates ? createStepTween(frames.latest, frame) : undefined;
-      if (tween === undefined) frames.publish(frame, isKeyFrame);
-      else await move(tween, frame);
+      if (tween !== undefined) await move(tween, frame);
+      // An action of the user may have pulled a newer frame meanwhile.
+      if (frame !== feed.newest) return;
+      frames.publish(frame, isKeyFrame);
       if (updatesStore) flushToStore();
       if (finalFrames >= FINAL_FRAMES) sleep();
     } catch (error) {

@@ -2,16 +2,16 @@
 
 import { useId } from "react";
 import { useShallow } from "zustand/react/shallow";
+import { startConvertedRun } from "../../../controllers/controller/failoverSettings.ts";
 import {
   buildResizeItem,
   type MembershipMenuItem,
   selectMembershipMenuState,
 } from "../../../controllers/membership/membershipMenu.ts";
-import { confirmNewRun, startRun } from "../../../controllers/runLifecycle.ts";
+import { confirmNewRun } from "../../../controllers/runLifecycle.ts";
 import { formatReplicaCount } from "../../../narration/storyPhrases.ts";
 import type { RunProposal } from "../../../store/layout/dialogs.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
-import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
@@ -44,12 +44,7 @@ export function SeedDialog() {
   if (config === undefined) return null;
   const start = async (seed: number) => {
     close();
-    await startRun(
-      services,
-      createPatchedRun(config, { seed }),
-      INITIAL_PLAYHEAD_TIME,
-      `Started a new run with seed ${seed}.`,
-    );
+    await startConvertedRun(services, (current) => ({ ...current, seed }), `Started a new run with seed ${seed}.`);
   };
   return (
     <DialogFrame

@@ -1,7 +1,6 @@
 /** Shows the progress of building search indexes, with a button to stop. */
 
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
@@ -9,10 +8,7 @@ import { ProgressCard } from "./ProgressCard.tsx";
 
 /** Cancels the pending change if possible. Otherwise removes the indexes, so that the run uses exact search. */
 async function cancelIndexing(services: AppServices, canCancel: boolean): Promise<void> {
-  if (canCancel) {
-    await notifyOnError(services, () => services.session.cancelOpening());
-    return;
-  }
+  if (canCancel) return services.intentions.cancel();
   if (!(await dispatchCommand(services, { kind: "setSearchIndex", index: undefined }))) return;
   services.store.getState().notify("Indexing was cancelled. Every replica now uses exact search.", "undo");
 }

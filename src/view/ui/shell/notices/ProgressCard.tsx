@@ -1,6 +1,6 @@
 /** Cards that show the progress of a long computation, such as replaying a run before it opens. */
 import type { ReactNode } from "react";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { plural } from "../../../../base/formatText.ts";
 import { formatElapsed } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
@@ -41,9 +41,11 @@ export function ProgressCard({ name, verb, text, completed, total, progressLabel
 export function RunLoadingCard() {
   const services = useServices();
   const progress = useViewState((state) => state.loadProgress);
+  const waitingCount = useViewState((state) => state.waitingCount);
   if (progress === undefined) return null;
   const { reachedAt, end } = progress;
-  const text = `${formatElapsed(reachedAt)} of ${formatElapsed(end)}`;
+  const waiting = waitingCount === 0 ? "" : `, then ${plural(waitingCount, "more action")}`;
+  const text = `${formatElapsed(reachedAt)} of ${formatElapsed(end)}${waiting}`;
   return (
     <ProgressCard
       name="Computing a run"
@@ -53,7 +55,7 @@ export function RunLoadingCard() {
       completed={reachedAt}
       total={end}
     >
-      <Button onClick={() => void notifyOnError(services, () => services.session.cancelOpening())}>Cancel</Button>
+      <Button onClick={() => services.intentions.cancel()}>Cancel</Button>
     </ProgressCard>
   );
 }

@@ -11,7 +11,7 @@ import { ScenarioCard } from "./ScenarioCard.tsx";
 /** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
 const IndexingCard = lazyComponent("The indexing progress", () => import("./IndexingCard.tsx"));
 
-/** Messages and progress beside the stage, of which only one is visible at a time. */
+/** Messages and progress beside the stage, of which only one is visible at a time. A computation hides no message. */
 export function StageCards() {
   const showsViolation = useViewState((state) => state.shownViolation !== undefined);
   const hasNotice = useViewState((state) => state.notice !== undefined);
@@ -27,7 +27,7 @@ export function StageCards() {
       {showsViolation ? <RewindBanner /> : null}
       {/* This element always exists: screen readers do not announce one that appears with its message. */}
       <div className="notice-place" role="status">
-        {hasNotice && isFree ? <NoticeCard /> : null}
+        {hasNotice && !showsViolation ? <NoticeCard /> : null}
       </div>
       {isFree && !hasNotice && !isLesson && !hidesScenario ? <ScenarioCard /> : null}
     </div>

@@ -1,8 +1,10 @@
 /** The command palette: one search field for actions, lessons, settings and glossary terms. */
+
 import { Autocomplete } from "@base-ui/react/autocomplete";
 import { Dialog } from "@base-ui/react/dialog";
 import { Search, X } from "lucide-react";
 import { type FocusEvent, useMemo, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { plural } from "../../../../base/formatText.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
@@ -72,9 +74,9 @@ export default function CommandPalette({ onClose }: { readonly onClose: () => vo
   const choose = (item: PaletteItem | undefined) => {
     if (item === undefined || item.unavailableReason !== undefined) return;
     returnsFocus.current = item.takesFocus !== true;
-    onClose();
-    // Let the dialog return the focus first, because the action may move it elsewhere.
-    setTimeout(() => void notifyOnError(services, () => item.perform(services)));
+    flushSync(onClose);
+    // The dialog returns the focus first, because the action may move it. A timer would let the next input overtake it.
+    queueMicrotask(() => void notifyOnError(services, () => item.perform(services)));
   };
   const applyEarlyTyping = ({ currentTarget }: FocusEvent<HTMLInputElement>) => {
     const typed = takeBufferedTyping();

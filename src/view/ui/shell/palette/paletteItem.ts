@@ -11,5 +11,5 @@ export interface PaletteItem extends Searchable {
   readonly family?: string | undefined;
   /** True for lessons, where Enter must advance the lesson rather than press the button that opened the palette. */
   readonly takesFocus?: boolean;
-  readonly perform: (services: AppServices) => void | Promise<void>;
+  readonly perform: (services: AppServices) => unknown;
 }

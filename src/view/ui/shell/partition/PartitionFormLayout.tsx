@@ -29,8 +29,9 @@ export function PartitionFormLayout({ groups, forecast, confirmButton, onClose, 
   const { planPartition } = services.store.getState();
   useEffect(() => planPartition(groups), [planPartition, groups]);
   useEffect(() => () => planPartition(undefined), [planPartition]);
-  const apply = async (): Promise<void> => {
-    if (await dispatchCommand(services, { kind: "partition", groups })) onClose();
+  const apply = (): void => {
+    void dispatchCommand(services, { kind: "partition", groups });
+    onClose();
   };
   return (
     <>
@@ -53,7 +54,7 @@ export function PartitionFormLayout({ groups, forecast, confirmButton, onClose, 
       </div>
       <div className="flex wrap push-right flex-none">
         <Button onClick={onClose}>Cancel</Button>
-        <Button ref={isOneGroup ? null : confirmButton} kind="main" disabled={isOneGroup} onClick={() => void apply()}>
+        <Button ref={isOneGroup ? null : confirmButton} kind="main" disabled={isOneGroup} onClick={apply}>
           Partition the network
         </Button>
       </div>

@@ -6,6 +6,7 @@ import { linkFragment } from "../../../../data/link/link.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { roundTripsExactly } from "../../../../data/link/runDocument.ts";
 import { contentToShare } from "../../../../data/link/sharing.ts";
+import { interruptRun, resumeRun } from "../../../controllers/timeline/playback.ts";
 import { getLecturerToken } from "../../../storage/lecturerToken.ts";
 import { toEmbedUrl } from "../../shared/browser/embedUrl.ts";
 import { getPageUrl } from "../../shared/browser/pageUrl.ts";
@@ -15,7 +16,7 @@ import { LinkField } from "../../shared/controls/LinkField.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { DatasetNote } from "./DatasetNote.tsx";
 import { DownloadButtons } from "./DownloadButtons.tsx";
-import { pauseAndCaptureRun } from "./runContent.ts";
+import { captureRunInTurn } from "./runContent.ts";
 import { ShareQrCode } from "./ShareQrCode.tsx";
 import { ShellCommand } from "./ShellCommand.tsx";
 import { chooseQrTarget, chooseShareTarget } from "./shareTarget.ts";
@@ -94,15 +95,13 @@ function useShareableRun(): ShareResult | undefined {
   const [last, setLast] = useState<{ readonly runId: typeof runId; readonly result: ShareResult }>();
   useEffect(() => {
     const setSharing = (result: ShareResult) => setLast({ runId, result });
-    let shouldResume = false;
     let isCancelled = false;
+    const interruption = interruptRun(services);
+    const capture = captureRunInTurn(services);
     const prepare = async () => {
-      const { content, wasPlaying } = await pauseAndCaptureRun(services);
-      shouldResume = wasPlaying;
-      if (isCancelled) {
-        if (shouldResume) await services.session.play();
-        return;
-      }
+      const content = await capture;
+      if (isCancelled) return;
+      if (content === undefined) throw new Error("The run could not be read.");
       // The link opens a paused run.
       const pausedContent = contentToShare({ ...content, isPlaying: false });
       if (!roundTripsExactly(pausedContent)) throw new Error("Part of this run cannot be exported exactly.");
@@ -113,7 +112,7 @@ function useShareableRun(): ShareResult | undefined {
     });
     return () => {
       isCancelled = true;
-      if (shouldResume) void services.session.play();
+      void resumeRun(services, interruption);
     };
   }, [services, runId]);
   return last?.runId === runId ? last.result : undefined;

@@ -4,12 +4,12 @@
  */
 
 import { errorMessage } from "../../../../base/formatText.ts";
-import { SerialQueue } from "../../../../base/serialQueue.ts";
 import { LINK_PREFIX, readLink } from "../../../../data/link/link.ts";
 import type { LinkResult, RunContent } from "../../../../data/link/runContent.ts";
 import { parseRunDocument } from "../../../../data/link/runDocument.ts";
 import { contentFromLink } from "../../../../data/link/sharing.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { showInitialView } from "../../../controllers/lessons/initialView.ts";
 import { playLesson, resumeOpenLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
@@ -17,6 +17,7 @@ import { RunStorage } from "../../../storage/runStorage.ts";
 import { getHistoryAutosaveId, getPreviousAutosaveId } from "../../../storage/tabId.ts";
 import type { LoadedLesson } from "../../../store/lessons/lessonState.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
+import type { SavedRun } from "../../../store/timeline/undoState.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import { notifyAboutOlderFile } from "../../files/scenarios/olderFileNotice.ts";
 import { checkDisplayLimits } from "../../files/scenarios/scenarioFiles.ts";
@@ -60,27 +61,27 @@ function parseLink(fragment: string): LinkResult {
  * Opens the run or lesson of a link. With `isNew`, undo can restore the run that was open. Returns false if that fails,
  * or if the run needs vectors first.
  */
-async function openLink(services: AppServices, fragment: string, isNew: boolean): Promise<boolean> {
+const openLink = intention(async (turn, fragment: string, isNew: boolean): Promise<boolean> => {
   const link = parseLink(fragment);
-  const retry = async () => {
-    await openLink(services, fragment, isNew);
+  const retry = async (): Promise<void> => {
+    await openLink(turn, fragment, isNew);
   };
   if (!link.ok) {
-    if (link.missingDataset === undefined) services.store.getState().notify(link.problem);
-    else await openWithVectors(services, { sourceName: "This link", data: link.missingDataset, resume: retry });
+    if (link.missingDataset === undefined) turn.store.getState().notify(link.problem);
+    else await openWithVectors(turn, { sourceName: "This link", data: link.missingDataset, resume: retry });
     return false;
   }
   const scenario = deserializeLesson(link.content, "link");
   if (scenario !== undefined) {
-    await playLesson(services, scenario);
+    await playLesson(turn, scenario);
     return true;
   }
-  const opened = await notifyOnError(services, () => openRunContent(services, link.content, isNew));
-  if (opened?.isOpen !== true) return false;
+  const opened = await openRunContent(turn, link.content, isNew);
+  if (!opened?.isOpen) return false;
   const notice = describeSharedRun(link.content, opened.history);
-  if (notice !== undefined) services.store.getState().notifyInFull(notice, isNew ? "undo" : undefined);
+  if (notice !== undefined) turn.store.getState().notifyInFull(notice, isNew ? "undo" : undefined);
   return true;
-}
+});
 
 async function resumeAutosave(services: AppServices, former: string, address: PageLocation): Promise<void> {
   const fragment = getFragment(address);
@@ -161,55 +162,55 @@ export function getInitialRunInputs(first: InitialRun): RunInputs {
 }
 
 /** Advances the first run to its starting time. Returns false if the user cancels. */
-async function goOnWith(services: AppServices, first: InitialRun): Promise<boolean> {
-  const { session, store } = services;
+const goOnWith = intention(async (turn, first: InitialRun): Promise<boolean> => {
+  const { store } = turn;
   if (first.kind === "lesson") {
-    followLecture(services, first.lectureName);
+    followLecture(turn, first.lectureName);
     // The run of the lesson is already open.
-    await resumeOpenLesson(services, first.scenario);
+    await resumeOpenLesson(turn, first.scenario);
     return true;
   }
   if (first.kind !== "query") {
-    const { isOpen, history } = await openRunContent(services, first.content, false);
-    if (!isOpen) return false;
+    const opened = await openRunContent(turn, first.content, false);
+    if (!opened?.isOpen) return false;
+    const { history } = opened;
     const isNews = first.kind === "link" && !(isEmbedded(location.search) && history === "same");
     const linkNotice = isNews ? describeSharedRun(first.content, history) : undefined;
     if (linkNotice !== undefined) store.getState().notify(linkNotice);
-    if (first.kind === "former") notifyAboutRestoredRun(services, first.content, history);
+    if (first.kind === "former") notifyAboutRestoredRun(turn, first.content, history);
     return true;
   }
   const { run, notice, warning } = first.request;
   const initialView = run.scenario?.initialView;
-  if (initialView?.isPaused) await session.pause();
-  if (!(await session.open(run.inputs, run.at))) return false;
-  store.getState().openScenario(run.scenario);
-  if (run.scenario !== undefined) await session.setPlaybackRate(run.scenario.speed);
+  if (initialView?.isPaused) await turn.run.pause();
+  if (!(await turn.run.replace(run, { kind: "first" }))) return false;
+  if (run.scenario !== undefined) await turn.run.setPlaybackRate(run.scenario.speed);
   if (isPuzzleOpen(store.getState())) return true;
-  if (initialView !== undefined) await showInitialView(services, initialView);
-  if (!initialView?.isPaused) await session.play();
-  void notifyAboutOlderFile(services, run.scenario);
+  if (initialView !== undefined) await showInitialView(turn, initialView);
+  if (!initialView?.isPaused) await turn.run.play();
+  void notifyAboutOlderFile(turn, run.scenario);
   // An embedded run needs no notice, because the host page explains it.
   if (isEmbedded(location.search)) return true;
   if (warning !== undefined) store.getState().notifyUntilDismissed(warning);
   else if (!initialView?.isPaused) store.getState().notify(notice);
   return true;
-}
+});
 
-/** Falls back to `openDefault` if opening fails or is cancelled. */
-export async function openInitialRun(
-  services: AppServices,
-  first: InitialRun,
-  openDefault: () => Promise<void>,
-): Promise<void> {
+const openFallback = intention(async ({ run }, fallback: SavedRun) => {
+  if (await run.replace(fallback, { kind: "first" })) await run.play();
+});
+
+/** Opens `fallback` instead if opening fails or is cancelled. */
+export async function openInitialRun(services: AppServices, first: InitialRun, fallback: SavedRun): Promise<void> {
   restoreFollowedLecture(services);
   const saver = isEmbedded(location.search)
     ? undefined
     : getRunSaver(services, first.kind === "former").catch(() => undefined);
-  const open = () => notifyOnError(services, () => goOnWith(services, first));
+  const open = () => goOnWith(services, first);
   await openWithRequestedView(services, async () => {
     if ((await openAndTrackLink(services.store, open)) === true) return;
     if (first.kind === "former") await (await saver)?.renew();
-    await openDefault();
+    await openFallback(services, fallback);
   });
 }
 
@@ -231,21 +232,21 @@ async function openFromSource(services: AppServices, address: PageLocation, kind
 }
 
 /** Opens a link pasted into the address bar. The previous run stays with the previous history entry. */
-async function followLink(services: AppServices, saver: RunSaver | undefined): Promise<void> {
+const followLink = intention(async (turn, saver: RunSaver | undefined): Promise<void> => {
   const open = async () => {
     const fragment = getFragment(location);
     if (!fragment.startsWith(LINK_PREFIX) || isLinkOpened()) return;
-    await openAndTrackLink(services.store, async () => {
+    await openAndTrackLink(turn.store, async () => {
       await saver?.renew();
-      await openLink(services, fragment, true);
+      await openLink(turn, fragment, true);
     });
   };
   await saver?.autosave();
   await (saver === undefined ? open() : saver.withAutosavePaused(open));
-}
+});
 
-/** Opens the run that belongs to the current history entry, after Back or Forward. */
-async function returnToEntry(services: AppServices, saver: RunSaver): Promise<void> {
+/** Opens the run that belongs to the current history entry, after Back or Forward. The last navigation wins. */
+const returnToEntry = intention(async (turn, saver: RunSaver): Promise<void> => {
   // The browser is already at another entry, so this autosave belongs to the previous one.
   await saver.autosave();
   const id = getHistoryAutosaveId();
@@ -256,9 +257,9 @@ async function returnToEntry(services: AppServices, saver: RunSaver): Promise<vo
     // The browser may be at another entry by now, which the next call handles.
     if (getHistoryAutosaveId() !== id) return;
     saver.continueAutosave(id);
-    await openSavedRun(services, saver, run, false);
+    await openSavedRun(turn, saver, run, false);
   });
-}
+});
 
 /** Starts autosaving, and handles pasted links, history navigation and dropped files. Does nothing in an iframe. */
 export async function startAutosaveAndNavigation(services: AppServices): Promise<void> {
@@ -269,19 +270,16 @@ export async function startAutosaveAndNavigation(services: AppServices): Promise
     notify(describeStorageUnavailable(error));
     return undefined;
   });
-  // Each queued task reads the current history entry when it runs, so the last navigation wins.
-  const queue = new SerialQueue();
-  const next = (task: () => Promise<void>) => void queue.enqueue(() => notifyOnError(services, task));
   const onHashChange = (): void => {
     dropOutdatedLink();
     if (isDrillLink(location.hash)) openDrillLink(services);
-    if (getFragment(location).startsWith(LINK_PREFIX) && !isLinkOpened()) next(() => followLink(services, saver));
+    if (getFragment(location).startsWith(LINK_PREFIX) && !isLinkOpened()) void followLink(services, saver);
   };
   // A link that was pasted during startup had no listener.
   onHashChange();
   addEventListener("hashchange", onHashChange);
   addEventListener("popstate", () => {
-    if (saver !== undefined && getHistoryAutosaveId() !== undefined) next(() => returnToEntry(services, saver));
+    if (saver !== undefined && getHistoryAutosaveId() !== undefined) void returnToEntry(services, saver);
   });
   if (saver === undefined) return;
   saver.start();

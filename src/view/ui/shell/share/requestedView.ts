@@ -2,7 +2,6 @@ import { dropFragment } from "../../../storage/historyEntry.ts";
 import { loadShownDrill, saveShownDrill } from "../../../storage/shownDrill.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getViewName, type MainViewName, VIEW_NAMES, VIEWS } from "../../../store/views.ts";
-import { waitForFreshFrame } from "../../../store/waitForFrame.ts";
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
 import { getViewAction } from "../../shared/actions/mainViewActions.ts";
 import { getActionName } from "../../shared/actions/performAction.ts";
@@ -59,14 +58,12 @@ function requestViews(services: AppServices, requestedViews: readonly MainViewNa
 
 /** Opens the page's first run with `openRun`, and the requested view on it. Call this before the page mounts. */
 export async function openWithRequestedView(services: AppServices, openRun: () => Promise<unknown>): Promise<void> {
-  const { store, frames } = services;
+  const { store } = services;
   const request = readRequest();
   if (typeof request === "object") requestViews(services, request);
   try {
     await openRun();
     if (request === undefined) return;
-    // Whether a view is available depends on the run, which reaches the store with its first frame.
-    await waitForFreshFrame(frames);
     const { scenario, requestedViews = [], notifyUntilDismissed, view } = store.getState();
     if (typeof request === "string") notifyUntilDismissed(request);
     else if (scenario?.lesson !== undefined) {

@@ -1,5 +1,6 @@
 /** Captures the open run for links, files and autosaves, and reopens it at the same event with the same run hash. */
 
+import { assertDefined } from "../../../../base/assert.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
 import { compareHistory, type HistoryMatch } from "../../../../data/scenarios/upgrade/historyMatch.ts";
@@ -11,15 +12,15 @@ import {
   totalEvents,
 } from "../../../../model/protocol/session.ts";
 import { isDrillShown } from "../../../controllers/drillNavigation.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { builtInToLoadedScenario } from "../../../controllers/lessons/builtInScenario.ts";
 import { resumeOpenLesson } from "../../../controllers/lessons/lessonPlayback.ts";
-import { preemptRunChange, queueRunChange } from "../../../controllers/runChangeQueue.ts";
+import type { Turn } from "../../../controllers/services.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import { PANEL_NAMES } from "../../../store/layout/layoutState.ts";
 import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { FIRST_BRANCH } from "../../../store/timeline/branch.ts";
 import { isMainViewName } from "../../../store/views.ts";
-import { waitForFrame, waitForFreshFrame } from "../../../store/waitForFrame.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { restoreSavedLesson } from "../../teaching/lessons/savedProgress.ts";
@@ -65,24 +66,8 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
   };
 }
 
-/** Waits for any run that is still opening, pauses it, and captures it. */
-export function pauseAndCaptureRun(services: AppServices): Promise<{
-  readonly content: RunContent;
-  readonly wasPlaying: boolean;
-}> {
-  const { session, frames } = services;
-  const frame = frames.latest;
-  return queueRunChange(services, async () => {
-    // Close any what-if preview, because it is the real run that is captured.
-    if (frame?.preview !== undefined) await session.showPreview(undefined).then(() => waitForFreshFrame(frames));
-    // After a wait, only a new frame tells if the run plays.
-    if (frames.latest !== frame) await waitForFreshFrame(frames);
-    const { isPlaying } = await waitForFrame(frames, ({ loadProgress }) => loadProgress === undefined);
-    await session.pause();
-    await waitForFreshFrame(frames);
-    return { content: await captureOpenRun(services), wasPlaying: isPlaying };
-  });
-}
+/** Captures the run once the user's earlier actions have been applied. */
+export const captureRunInTurn = intention(captureOpenRun);
 
 /** The name under which links and saved runs store a result's page as their panel. */
 const RESULT_PAGE_NAME = "shop";
@@ -93,11 +78,16 @@ function findBuiltInScenario(name: string | undefined): LoadedScenario | undefin
 }
 
 /** Moves a run that stands at the moment's time to the exact point in that instant, and returns its frame. */
-async function seekToMoment({ session, frames }: AppServices, moment: RunMoment): Promise<Frame> {
-  const seek = (to: SeekDestination): Promise<Frame> => session.seek(to).then(() => waitForFreshFrame(frames));
+async function seekToMoment({ run, frames }: Turn, moment: RunMoment): Promise<Frame> {
+  const getFrame = (): Frame => assertDefined(frames.realFrame, "the run's frame");
+  const seek = async (to: SeekDestination): Promise<Frame> => {
+    await run.seek(to);
+    await run.refresh();
+    return getFrame();
+  };
   const isThere = (frame: Frame): boolean =>
     frame.virtualNow === moment.at && frame.runHash === (moment.hash ?? frame.runHash);
-  let frame = await waitForFrame(frames, ({ loadProgress }) => loadProgress === undefined);
+  let frame = getFrame();
   if (moment.eventCount === undefined || (isThere(frame) && countEvents(frame) === moment.eventCount)) return frame;
   frame = await seek(moment);
   if (!isThere(frame) && frame.sharded !== undefined) frame = await seek({ ...moment, isUnaligned: true });
@@ -112,40 +102,25 @@ interface OpenedRun {
 }
 
 /** Opens a captured run at its exact position. With `isNew`, undo returns to the previous run. */
-export function openRunContent(services: AppServices, content: RunContent, isNew: boolean): Promise<OpenedRun> {
-  return preemptRunChange(services, () => openNow(services, content, isNew));
-}
-
-async function openNow(services: AppServices, content: RunContent, isNew: boolean): Promise<OpenedRun> {
-  const { session, frames, store } = services;
-  const { moment, speed, furthestAt = moment.at } = content;
-  const { scenario: leftLesson } = store.getState();
-  const previous = isNew ? await session.inputs() : undefined;
-  const wasPlaying = frames.latest?.isPlaying ?? true;
-  await session.pause();
-  if (!(await session.open(content.inputs, furthestAt))) {
-    if (wasPlaying) await session.play();
+export const openRunContent = intention(async (turn, content: RunContent, isNew: boolean): Promise<OpenedRun> => {
+  const { run, store } = turn;
+  const { inputs, moment, speed, furthestAt: end } = content;
+  await run.pause();
+  if (!(await run.replace({ inputs, at: moment.at, end }, { kind: isNew ? "new" : "first" })))
     return { isOpen: false, history: "unknown" };
-  }
-  await waitForFreshFrame(frames);
-  if (furthestAt > moment.at) {
-    await session.seek(moment.at);
-    await waitForFreshFrame(frames);
-  }
-  const frame = await seekToMoment(services, moment);
-  if (previous !== undefined) store.getState().recordRunOpened({ ...previous, scenario: leftLesson });
-  restoreViewState(services, content);
-  await restoreView(services, content, isNew);
-  await session.setPlaybackRate(speed);
+  const frame = await seekToMoment(turn, moment);
+  restoreViewState(turn, content);
+  await restoreView(turn, content, isNew);
+  await run.setPlaybackRate(speed);
   const restored = await restoreSavedLesson(content);
   // A lesson controls how far its own run plays.
-  if (restored?.left !== undefined) await resumeOpenLesson(services, restored.scenario, restored.left);
+  if (restored?.left !== undefined) await resumeOpenLesson(turn, restored.scenario, restored.left);
   else {
     if (restored !== undefined) store.getState().openScenario(restored.scenario);
-    await (content.isPlaying && content.puzzle === undefined ? session.play() : session.pause());
+    if (content.isPlaying && content.puzzle === undefined) await run.play();
   }
   return { isOpen: true, history: compareHistory(moment.hash, frame.runHash) };
-}
+});
 
 /** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */
 async function restoreView(

@@ -273,16 +273,16 @@ export class RunSaver {
   }
 }
 
-const saverByServices = new WeakMap<AppServices, Promise<RunSaver>>();
+const savers = new WeakMap<AppServices["store"], Promise<RunSaver>>();
 
 /** Returns the page's single `RunSaver`, creating it on the first call. */
 export function getRunSaver(services: AppServices, shouldResume = true): Promise<RunSaver> {
-  let saver = saverByServices.get(services);
+  let saver = savers.get(services.store);
   if (saver === undefined) {
     saver = RunSaver.open(services, shouldResume);
-    saverByServices.set(services, saver);
+    savers.set(services.store, saver);
     // Do not cache a failure, because the user may allow storage later.
-    saver.catch(() => saverByServices.delete(services));
+    saver.catch(() => savers.delete(services.store));
   }
   return saver;
 }

@@ -145,7 +145,8 @@ export async function openFromUrlQuery(services: AppServices, query: string): Pr
       followLecture(services, request.lectureName);
       return playLesson(services, request.scenario);
     case "builtIn":
-      return startLesson(services, request.scenario);
+      await startLesson(services, request.scenario);
+      return;
     case "file": {
       const { name, seed } = request;
       const text = await fetchScenario(name);

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { MAX_BRANCHES } from "../../../../model/protocol/session.ts";
-import { switchBranch } from "../../../controllers/runLifecycle.ts";
+import { dropBranch, renameBranch, switchBranch } from "../../../controllers/runLifecycle.ts";
 import type { Branch, BranchName } from "../../../store/timeline/branch.ts";
 import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
@@ -24,12 +24,11 @@ function describeBranch(branch: BranchName | Branch): string {
 }
 
 function BranchRow({ branch, onGo }: RowProps) {
-  const renameBranch = useViewState((state) => state.renameBranch);
-  const dropBranch = useViewState((state) => state.dropBranch);
+  const services = useServices();
   const [isRenaming, setRenaming] = useState(false);
   const rename = (name: string | undefined) => {
     setRenaming(false);
-    if (name !== undefined) renameBranch(branch.id, name);
+    if (name !== undefined) void renameBranch(services, branch.id, name);
   };
   if (isRenaming) {
     return (
@@ -55,7 +54,9 @@ function BranchRow({ branch, onGo }: RowProps) {
         <span className="muted">{describeBranch(branch)}</span>
       </button>
       <IconButton name={`Rename ${branch.name}`} Icon={Pencil} onClick={() => setRenaming(true)} />
-      {onGo === undefined ? null : <DeleteButton itemName={branch.name} onDelete={() => dropBranch(branch.id)} />}
+      {onGo === undefined ? null : (
+        <DeleteButton itemName={branch.name} onDelete={() => void dropBranch(services, branch.id)} />
+      )}
     </li>
   );
 }

@@ -1,8 +1,8 @@
 /** The "Run to…" menu: skips to the next event of a chosen kind, or ahead by a second, minute or hour. */
 import { Menu } from "@base-ui/react/menu";
-import { addTime, seconds } from "../../../../base/units.ts";
+import { seconds } from "../../../../base/units.ts";
 import { SEEKABLE_EVENTS } from "../../../../model/protocol/session.ts";
-import { getPlayhead, runToNextEvent, SEEK_TARGET_LABELS, seekTo } from "../../../controllers/timeline/seek.ts";
+import { runFor, runToNextEvent, SEEK_TARGET_LABELS } from "../../../controllers/timeline/seek.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { ActionItems, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
@@ -26,11 +26,7 @@ export default function RunToMenu(props: PopupProps) {
       ))}
       <Menu.Separator className="menu-line" />
       {SKIP_DURATIONS.map(({ name, length }) => (
-        <Menu.Item
-          key={name}
-          className="menu-item"
-          onClick={() => void seekTo(services, addTime(getPlayhead(services).now, length))}
-        >
+        <Menu.Item key={name} className="menu-item" onClick={() => void runFor(services, length)}>
           {name}
         </Menu.Item>
       ))}

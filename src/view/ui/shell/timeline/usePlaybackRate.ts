@@ -3,7 +3,7 @@
  * the slider would jump back in the meantime.
  */
 import { useEffect, useState } from "react";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { setPlaybackRate } from "../../../controllers/timeline/playback.ts";
 import { isSameRate } from "../../../layout/timeline/playbackSpeeds.ts";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
@@ -32,7 +32,7 @@ export function usePlaybackRate() {
   }, [requestedRate, storedRate]);
   const setRate = (rate: number) => {
     setRequestedRate(rate);
-    void notifyOnError(services, () => services.session.setPlaybackRate(rate));
+    void setPlaybackRate(services, rate);
   };
   return { rate: requestedRate ?? storedRate, setRate };
 }

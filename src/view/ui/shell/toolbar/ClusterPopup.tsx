@@ -6,11 +6,11 @@ import { type KeyboardEvent, type ReactNode, type Ref, useContext, useEffect, us
 import { plural } from "../../../../base/formatText.ts";
 import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config/config.ts";
-import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { type Failover, setFailover } from "../../../controllers/controller/failoverSettings.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { startStandInCluster, startWithoutStandIns } from "../../../controllers/leaderless/standInCluster.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replication/replicationMode.ts";
 import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
 import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../../controllers/shards/shardSettings.ts";
@@ -103,7 +103,7 @@ function Choice({ ref, name, label, digit, isChosen, unavailable, onChoose, chil
 }
 
 /** Sharding replays the run, so it depends on the initial settings, which a frame does not have. */
-async function queryShardingBlocker(session: ClusterSession): Promise<string | undefined> {
+async function queryShardingBlocker(session: SessionReader): Promise<string | undefined> {
   return getShardingBlocker((await session.inputs()).inputs);
 }
 
@@ -151,6 +151,18 @@ function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; 
   );
 }
 
+const chooseClusterKind = intention(async (turn, kind: ReplicationMode) => {
+  const state = turn.store.getState();
+  // A puzzle's cluster stays sharded, so there the mode applies to each shard.
+  if (state.sharded !== undefined && !isPuzzleOpen(state)) await disableSharding(turn, kind);
+  else if (kind !== state.config?.cluster.mode) await setReplicationMode(turn, kind);
+  else if (state.config.cluster.standIns !== undefined) await startWithoutStandIns(turn);
+});
+
+const enableSharding = intention(async (turn) => {
+  if (turn.store.getState().sharded === undefined) await toggleSharding(turn);
+});
+
 export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: PopupProps) {
   const services = useServices();
   const cluster = useViewState((state) => state.config?.cluster);
@@ -164,14 +176,11 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
   const chosenRef = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
-    // A puzzle's cluster stays sharded, so there the mode applies to each shard.
-    if (shards !== undefined && !isPuzzle) void notifyOnError(services, () => disableSharding(services, kind));
-    else if (kind !== cluster?.mode) void setReplicationMode(services, kind);
-    else if (hasStandIns) void startWithoutStandIns(services);
+    void chooseClusterKind(services, kind);
   };
   const chooseShards = () => {
     onOpen(false);
-    if (shards === undefined) void notifyOnError(services, () => toggleSharding(services));
+    void enableSharding(services);
   };
   const chooseStandIns = () => {
     onOpen(false);

@@ -9,8 +9,7 @@ import {
   usesWriteQuorum,
 } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { countUsableStandIns, hasSloppyReads } from "../../../../model/protocol/leaderless/standIns.ts";
-import { changeConfig } from "../../../controllers/dispatchCommand.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { changeConfig } from "../../../controllers/config/changeConfig.ts";
 import { READ_POLICY_LABELS } from "../../../narration/events/commandText.ts";
 import { getQuorumWarnings } from "../../../store/clusterSelectors.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
@@ -105,7 +104,7 @@ function ReplicaCount({ cluster: { replicaCount, standIns = 0 } }: QuorumStepper
   const services = useServices();
   const isPuzzle = useViewState(isPuzzleOpen);
   const isSharded = useViewState(({ sharded }) => sharded !== undefined);
-  const step = (delta: number): void => void notifyOnError(services, () => stepReplicaCount(services, delta));
+  const step = (delta: number): void => void stepReplicaCount(services, delta);
   return (
     <Stepper
       letter="N"

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { interruptRun, resumeRun } from "../../../controllers/timeline/playback.ts";
 import { useCloseDialog, useServices } from "../../shared/hooks/appContext.ts";
 
 /**
@@ -9,13 +9,11 @@ import { useCloseDialog, useServices } from "../../shared/hooks/appContext.ts";
 export function usePausedRun(): () => void {
   const services = useServices();
   const close = useCloseDialog();
-  const shouldResume = useRef(false);
+  const shouldResume = useRef(true);
   useEffect(() => {
-    const { store, session } = services;
-    shouldResume.current = store.getState().isPlaying;
-    if (shouldResume.current) void notifyOnError(services, () => session.pause());
+    const interruption = interruptRun(services);
     return () => {
-      if (shouldResume.current) void notifyOnError(services, () => session.play());
+      if (shouldResume.current) void resumeRun(services, interruption);
     };
   }, [services]);
   return () => {

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { Micros } from "../../../../base/units.ts";
-import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../model/protocol/session.ts";
 import type { WriteList, WriteListQuestion } from "../../../../model/protocol/writes/writeList.ts";
 import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 
@@ -21,7 +21,7 @@ export function useWriteList({
     };
   }, []);
   const fetchList = useCallback(
-    async (session: ClusterSession): Promise<WriteList> => {
+    async (session: SessionReader): Promise<WriteList> => {
       for (;;) {
         const list = await session.query("writeList", { shard, omittedClients, budgetMs: REPLAY_BUDGET_MS });
         setReachedAt(list.reachedAt);

@@ -11,8 +11,9 @@ import { lessonStartTime, lessonToScenario } from "../../../../data/scenarios/le
 import { whyUnsupported } from "../../../../model/protocol/config/features.ts";
 import type { ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
-import { leaveLessons, startRun } from "../../../controllers/runLifecycle.ts";
+import { leaveLessons, replaceRun } from "../../../controllers/runLifecycle.ts";
 import {
   deleteStoredLesson,
   loadStoredLessons,
@@ -73,8 +74,9 @@ function createDraft(inputs: RunInputs): LessonDraft {
  * Adds a scene at the current time. It goes into the current draft if that belongs to this run, otherwise into a copy
  * of the lesson being played, or else into a new lesson.
  */
-export async function addScene({ session, store }: AppServices): Promise<void> {
-  await session.pause();
+export const addScene = intention(async (turn): Promise<void> => {
+  const { run, session, store } = turn;
+  await run.pause();
   const current = await session.inputs();
   const inputs = clearScriptMarks(current.inputs);
   const { lessonDraft, scenario } = store.getState();
@@ -87,19 +89,19 @@ export async function addScene({ session, store }: AppServices): Promise<void> {
       .notify(`“${lessonDraft.title}” uses a different run and is saved in Lessons. This is a new lesson.`);
   }
   store.getState().openDialog({ kind: "ownLesson" });
-}
+});
 
 /** Any commands added to the lesson's run since the editor closed become part of the lesson. */
-export async function reopenLessonEditor(services: AppServices): Promise<void> {
-  const { session, store } = services;
+export const reopenLessonEditor = intention(async (turn): Promise<void> => {
+  const { run, session, store } = turn;
   const { lessonDraft, scenario } = store.getState();
   if (lessonDraft === undefined) return;
-  if (scenario?.name === lessonDraft.id) return await leaveLessons(services);
-  await session.pause();
+  if (scenario?.name === lessonDraft.id) return await leaveLessons(turn);
+  await run.pause();
   const inputs = clearScriptMarks((await session.inputs()).inputs);
   if (continuesRun(lessonDraft.inputs, inputs)) store.getState().editDraft({ ...lessonDraft, inputs });
   store.getState().openDialog({ kind: "ownLesson" });
-}
+});
 
 function toPlayableLesson(draft: LessonDraft) {
   const { id, title, metadata, scenes, until, inputs } = draft;
@@ -139,19 +141,15 @@ export function saveLesson(lesson: LessonDraft): string | undefined {
 }
 
 /** Opens a saved lesson and its run in the editor. `data` holds its vectors if the user has just imported them. */
-export async function editSavedLesson(
-  services: AppServices,
-  stored: StoredLesson,
-  data?: ImportedDataset,
-): Promise<void> {
+export const editSavedLesson = intention(async (turn, stored: StoredLesson, data?: ImportedDataset): Promise<void> => {
   const { id, text } = stored;
   await loadWordVectorsIfNeeded(text);
   const parsed = parseScenarioRun(text, id, data === undefined ? {} : { data });
-  const { notify } = services.store.getState();
+  const { notify } = turn.store.getState();
   if ("problem" in parsed) {
     if (parsed.requiredDataset === undefined) return notify(parsed.problem);
-    const resume = (dataset: ImportedDataset) => editSavedLesson(services, stored, dataset);
-    await openWithVectors(services, { sourceName: "This lesson", data: parsed.requiredDataset, resume });
+    const resume = (dataset: ImportedDataset): Promise<void> => editSavedLesson(turn, stored, dataset);
+    await openWithVectors(turn, { sourceName: "This lesson", data: parsed.requiredDataset, resume });
     return;
   }
   const { title, lesson, at } = parsed;
@@ -159,8 +157,8 @@ export async function editSavedLesson(
   const unsupported = whyUnsupported("lessonEditor", parsed.inputs.config);
   if (unsupported !== undefined) return notify(unsupported);
   const inputs = clearScriptMarks(parsed.inputs);
-  await startRun(services, inputs, at, `Opened the run for “${title}”. Undo restores your run.`);
-  await services.session.pause();
+  if (!(await replaceRun(turn, { inputs, at }, `Opened the run for “${title}”. Undo restores your run.`))) return;
+  await turn.run.pause();
   const { metadata, scenes, until } = lesson;
-  services.store.getState().openDraftInEditor({ id, title, metadata, scenes, until, inputs, place: 0 });
-}
+  turn.store.getState().openDraftInEditor({ id, title, metadata, scenes, until, inputs, place: 0 });
+});

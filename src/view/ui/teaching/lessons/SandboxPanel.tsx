@@ -1,7 +1,6 @@
 /** The panel of a lesson's sandbox ("What if" on screen): narration, fault buttons and a button back to the lesson. */
 
 import { Minus, Pause, Play, Plus } from "lucide-react";
-import { useEffect } from "react";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge, usesWriteQuorum } from "../../../../model/protocol/config/effectiveConfig.ts";
@@ -26,7 +25,6 @@ import {
   getFaultTarget,
   getNextMode,
   getOpenSandbox,
-  playOnFirstCommand,
   SANDBOX_ACTIONS,
   startClientWrites,
 } from "./sandbox.ts";
@@ -112,7 +110,6 @@ export function SandboxPanel() {
   const services = useServices();
   const { title, more } = useEqualViewState(describeSandbox);
   const isIdle = useViewState((state) => state.view !== "load" && areClientsIdle(state));
-  useEffect(() => playOnFirstCommand(services), [services]);
   return (
     <LessonPanel
       name="What if"

@@ -2,7 +2,6 @@
 import { lessonNames } from "../../../../data/lessons/catalog.ts";
 import { getLessonNameAfter } from "../../../../data/lessons/suggestedLectures.ts";
 import { playLesson } from "../../../controllers/lessons/lessonPlayback.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { nextScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { UiState } from "../../../store/uiState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
@@ -23,7 +22,7 @@ export function openLessonByName(services: AppServices, name: string | undefined
   const lesson = name === undefined ? undefined : loadBuiltInLesson(name);
   if (lesson === undefined) openDialog({ kind: "lessons" });
   else if ("problem" in lesson) notify(lesson.problem);
-  else void notifyOnError(services, () => playLesson(services, lesson));
+  else void playLesson(services, lesson);
 }
 
 export function startFirstLesson(services: AppServices): void {

@@ -16,12 +16,12 @@ import {
 } from "../../../../model/protocol/config/effectiveConfig.ts";
 import type { FileActions, GuessTrial } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
-import { queueConfigChange } from "../../../controllers/config/configQueue.ts";
-import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
-import { afterPreview } from "../../../controllers/lessons/closePreview.ts";
+import { changeConfig, submitConfigChange } from "../../../controllers/config/changeConfig.ts";
+import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { leaveSandbox, playSideRun, prepareReplay } from "../../../controllers/lessons/lessonPlayback.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replication/replicationMode.ts";
+import type { Turn } from "../../../controllers/services.ts";
 import { REAL_RATE, SLOW_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
@@ -38,7 +38,6 @@ import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { pickMachineToKill, withAttachedClients } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { waitForFreshFrame } from "../../../store/waitForFrame.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
 export function getOpenSandbox(state: Pick<ViewState, "scenario">): LoadedScenario | undefined {
@@ -72,40 +71,35 @@ interface SandboxOptions {
 }
 
 /** Opens the sandbox on the lesson's run and performs the initial actions. */
-async function startSandbox(
-  services: AppServices,
-  { at, speed, suggestion, actions = [] }: SandboxOptions,
-): Promise<void> {
-  const { session, store } = services;
+const startSandbox = intention(async (turn, { at, speed, suggestion, actions = [] }: SandboxOptions): Promise<void> => {
+  const { run, session, store } = turn;
   const { scenario } = store.getState();
   const progress = selectLessonProgress(store.getState());
   if (scenario === undefined || progress === undefined) return;
-  await notifyOnError(services, async () => {
-    // Lesson actions name machines. Inside a single shard the same names would mean replicas, so return to the overview
-    // first.
-    if (actions.length > 0 && store.getState().shard !== undefined) store.getState().showShard(undefined);
-    await session.holdAt(undefined);
-    await session.pause();
-    if (at !== undefined) await session.seek(at);
-    await session.setPlaybackRate(speed);
-    const sandbox = {
-      ...scenario,
-      at: at ?? scenario.at,
-      speed,
-      about: suggestion,
-      lesson: undefined,
-      suspendedLesson: { scenario, progress },
-    };
-    store.getState().enterSandbox(sandbox);
-    // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
-    const { inputs, at: now } = await session.inputs();
-    const [first, ...extraCommands] = compileButtonPress(actions, inputs, now);
-    // A closing suggestion can be about another product than the last scene.
-    const request = [first, ...extraCommands].find((command) => command?.kind === "write" || command?.kind === "read");
-    if (request !== undefined) store.getState().chooseItem(request.kind === "read" ? request.id : request.draft.id);
-    if (first !== undefined && (await dispatchCommand(services, first, { extraCommands }))) await session.play();
-  });
-}
+  // Lesson actions name machines. Inside a single shard the same names would mean replicas, so return to the overview
+  // first.
+  if (actions.length > 0 && store.getState().shard !== undefined) store.getState().showShard(undefined);
+  await run.holdAt(undefined);
+  await run.pause();
+  if (at !== undefined) await run.seek(at);
+  await run.setPlaybackRate(speed);
+  const sandbox = {
+    ...scenario,
+    at: at ?? scenario.at,
+    speed,
+    about: suggestion,
+    lesson: undefined,
+    suspendedLesson: { scenario, progress },
+  };
+  store.getState().enterSandbox(sandbox);
+  // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
+  const { inputs, at: now } = await session.inputs();
+  const [first, ...extraCommands] = compileButtonPress(actions, inputs, now);
+  // A closing suggestion can be about another product than the last scene.
+  const request = [first, ...extraCommands].find((command) => command?.kind === "write" || command?.kind === "read");
+  if (request !== undefined) store.getState().chooseItem(request.kind === "read" ? request.id : request.draft.id);
+  if (first !== undefined && (await dispatchCommand(turn, first, { extraCommands }))) await run.play();
+});
 
 /** Returns the time of the question in scene `index`, and a suitable speed for watching its answer. */
 function getQuestionTiming({ plan, lesson }: LessonProgress, index: number) {
@@ -115,12 +109,12 @@ function getQuestionTiming({ plan, lesson }: LessonProgress, index: number) {
 }
 
 /** Opens the sandbox at the current time. */
-export async function openSandbox(services: AppServices): Promise<void> {
-  const progress = selectLessonProgress(services.store.getState());
+export const openSandbox = intention(async (turn): Promise<void> => {
+  const progress = selectLessonProgress(turn.store.getState());
   if (progress === undefined) return;
   const { speed } = getQuestionTiming(progress, progress.sceneIndex);
-  await startSandbox(services, { speed, suggestion: "" });
-}
+  await startSandbox(turn, { speed, suggestion: "" });
+});
 
 /**
  * Tries out a wrong guess, starting at the time of the question. A trial that describes its outcome plays as a short
@@ -144,8 +138,8 @@ export async function tryGuess(services: AppServices, trial: GuessTrial): Promis
  * Opens the sandbox on the lesson's closing suggestion, performs its first action, and opens any panel or view it
  * mentions.
  */
-export async function tryLessonSuggestion(services: AppServices): Promise<void> {
-  const { store } = services;
+export const tryLessonSuggestion = intention(async (turn): Promise<void> => {
+  const { store } = turn;
   const progress = selectLessonProgress(store.getState());
   if (progress === undefined) return;
   const last = progress.plan.findLastIndex(({ answer }) => answer !== undefined);
@@ -153,37 +147,27 @@ export async function tryLessonSuggestion(services: AppServices): Promise<void> 
   const { at, speed } = getQuestionTiming(progress, Math.max(0, last));
   const end = progress.plan.at(-1);
   const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
-  await startSandbox(services, { at: from, speed, suggestion, actions: firstStep });
+  await startSandbox(turn, { at: from, speed, suggestion, actions: firstStep });
   const panel = findMentionedPanel(suggestion);
   if (panel === "shop") store.getState().openResult(undefined);
   else if (panel !== undefined) store.getState().openPanel(panel);
   else if (firstStep === undefined && suggestion.startsWith("Compare the rules")) store.getState().openView("rules");
-}
+});
 
 /** Opens the log editor with the logs of the lesson's run at `at`. The sandbox behind it leads back to the lesson. */
-export async function editLessonLogs(services: AppServices, at: Micros): Promise<void> {
-  await startSandbox(services, { at, speed: SLOW_RATE, suggestion: "" });
-  await waitForFreshFrame(services.frames);
-  services.store.getState().editPresentLogs();
-}
-
-/** Resumes playback after the user's first change. Returns a function that cancels this. */
-export function playOnFirstCommand({ session, store }: AppServices): () => void {
-  const stop = store.subscribe((state, before) => {
-    if (state.undoRuns.length <= before.undoRuns.length) return;
-    stop();
-    void session.play();
-  });
-  return stop;
-}
+export const editLessonLogs = intention(async (turn, at: Micros): Promise<void> => {
+  await startSandbox(turn, { at, speed: SLOW_RATE, suggestion: "" });
+  await turn.run.refresh();
+  turn.store.getState().editPresentLogs();
+});
 
 /** Raises the playback speed if a failover would take too long to watch. */
-async function speedUpForFailover({ session, store }: AppServices): Promise<void> {
+async function speedUpForFailover({ run, store }: Turn): Promise<void> {
   const { config, playbackRate } = store.getState();
   const timeout = config && (config.cluster.controller?.failoverAfter ?? electionTimeoutOf(config.cluster)?.max);
   if (timeout === undefined) return;
   const speed = speedFor(toSeconds(timeout));
-  if (speed > playbackRate) await session.setPlaybackRate(speed);
+  if (speed > playbackRate) await run.setPlaybackRate(speed);
 }
 
 /** The replica that the shortcuts would crash or isolate. In the shard overview, this is a machine. */
@@ -196,12 +180,12 @@ export function getFaultTarget(state: ViewState): { readonly id: ReplicaId; read
   return id && { id, name: nameOf(id) };
 }
 
-async function kill(services: AppServices): Promise<void> {
-  const target = getFaultTarget(getLatestState(services));
-  if (target === undefined) return;
-  await speedUpForFailover(services);
-  await dispatchCommand(services, createKillCommand(target.id));
-}
+const kill = intention(async (turn): Promise<void> => {
+  const target = getFaultTarget(turn.store.getState());
+  if (target === undefined) return turn.refuse("There is nothing to kill right now.");
+  await speedUpForFailover(turn);
+  await dispatchCommand(turn, createKillCommand(target.id));
+});
 
 /** Isolates a replica or machine together with its local clients. */
 function buildIsolateCommand(id: ReplicaId, state: ViewState): UserCommand | undefined {
@@ -214,21 +198,20 @@ function buildIsolateCommand(id: ReplicaId, state: ViewState): UserCommand | und
   return config && compileButtonActions([{ do: "partition", groups: [[nameOf(id)]] }], config)[0];
 }
 
-async function toggleIsolation(services: AppServices): Promise<void> {
-  const state = getLatestState(services);
-  if (state.disconnectedLinks.length > 0) return void (await dispatchCommand(services, { kind: "heal" }));
+const toggleIsolation = intention(async (turn): Promise<void> => {
+  const state = turn.store.getState();
+  if (state.disconnectedLinks.length > 0) return void (await dispatchCommand(turn, { kind: "heal" }));
   const target = getFaultTarget(state);
   const isolate = target && buildIsolateCommand(target.id, state);
   if (isolate === undefined) return;
-  await speedUpForFailover(services);
-  await dispatchCommand(services, isolate);
-}
+  await speedUpForFailover(turn);
+  await dispatchCommand(turn, isolate);
+});
 
 /** Changes the write quorum by `step`, and reports the new value or why it cannot change. */
-async function stepWriteQuorum(services: AppServices, step: number): Promise<void> {
+const stepWriteQuorum = intention(async (turn, step: number): Promise<void> => {
   let notice = "";
-  services.store.getState().resetWhatIf();
-  const problem = await queueConfigChange(services, ({ cluster }) => {
+  const problem = await submitConfigChange(turn, ({ cluster }) => {
     const { writeQuorum, readQuorum, replicaCount } = cluster;
     const stays = `Writes still wait for ${replicasToAcknowledge(cluster)} of ${replicaCount} replicas`;
     if (!usesWriteQuorum(cluster)) return `${stays}. The number is fixed in this replication mode.`;
@@ -237,8 +220,8 @@ async function stepWriteQuorum(services: AppServices, step: number): Promise<voi
     notice = `Writes now wait for ${next} of ${replicaCount} replicas instead of ${writeQuorum}.`;
     return { kind: "setQuorum", writeQuorum: next, readQuorum };
   });
-  services.store.getState().notify(problem ?? notice);
-}
+  if (problem === undefined) turn.store.getState().notify(notice);
+});
 
 /** True if no more writes will occur: the write rate is zero and the script has none left. */
 export function areClientsIdle({ config, scenario, virtualNow }: ViewState): boolean {
@@ -249,7 +232,7 @@ export function areClientsIdle({ config, scenario, virtualNow }: ViewState): boo
 
 /** Makes the clients send ten writes a second. */
 export async function startClientWrites(services: AppServices): Promise<void> {
-  await queueConfigChange(services, ({ workload: { readsPerSecond, searchesPerSecond } }) => ({
+  await changeConfig(services, ({ workload: { readsPerSecond, searchesPerSecond } }) => ({
     kind: "setRates",
     rates: { writesPerSecond: 10, readsPerSecond, searchesPerSecond },
   }));
@@ -259,18 +242,18 @@ export function getNextMode(mode: ReplicationMode): ReplicationMode {
   return MODE_DISPLAY_ORDER[(MODE_DISPLAY_ORDER.indexOf(mode) + 1) % MODE_DISPLAY_ORDER.length] ?? mode;
 }
 
-async function cycleMode(services: AppServices): Promise<void> {
-  const mode = services.store.getState().config?.cluster.mode;
-  if (mode !== undefined) await setReplicationMode(services, getNextMode(mode));
-}
+const cycleMode = intention(async (turn): Promise<void> => {
+  const mode = turn.store.getState().config?.cluster.mode;
+  if (mode !== undefined) await setReplicationMode(turn, getNextMode(mode));
+});
 
 /** The sandbox actions, by keyboard shortcut. */
 export const SANDBOX_ACTIONS = {
-  k: (services) => afterPreview(services, () => kill(services)),
-  d: (services) => afterPreview(services, () => toggleIsolation(services)),
+  k: kill,
+  d: toggleIsolation,
   "+": (services) => stepWriteQuorum(services, 1),
   "-": (services) => stepWriteQuorum(services, -1),
-  c: (services) => afterPreview(services, () => cycleMode(services)),
+  c: cycleMode,
 } satisfies Readonly<Record<string, (services: AppServices) => Promise<void>>>;
 
 function isActionKey(key: string): key is keyof typeof SANDBOX_ACTIONS {

@@ -1,10 +1,11 @@
 /** Submits the phones' orders to the lecturer's run in batches, within each client's limit on outstanding requests. */
+
+import { assertDefined } from "../../../../base/assert.ts";
 import { clientForPhone, createOrderCommand, findPhoneOrders } from "../../../../data/classroom/phoneOrders.ts";
 import type { Command } from "../../../../model/protocol/commands.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { RunProgress } from "../../../../model/protocol/session.ts";
-import { sendCommand } from "../../../controllers/sentCommands.ts";
-import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 
 /**
  * Removes and returns the orders in `pending` (phone number to product) that their clients have capacity for. Discards
@@ -35,18 +36,9 @@ export function takeDueOrders(pending: Map<number, number>, frame: Frame, progre
 }
 
 /** Submits the batch as a single undo step. A phone whose order is rejected sends it again. */
-export async function submitPhoneOrders(
-  services: AppServices,
-  pending: Map<number, number>,
-  frame: Frame,
-): Promise<void> {
-  const { session, store } = services;
+export const submitPhoneOrders = intention(async ({ run, session, frames }, pending: Map<number, number>) => {
   const progress = await session.query("progress");
-  const orders = takeDueOrders(pending, frame, progress);
-  const outcomes = await Promise.all(orders.map((command) => sendCommand(services, { command })));
-  const first = outcomes.find((outcome) => outcome.isAccepted);
-  if (first === undefined) return;
-  const { inputs: before } = progress;
-  const undoStep = { before, at: first.at, end: frame.extent.end, name: "Orders from phones", rate: undefined };
-  store.getState().recordChange(undoStep);
-}
+  const frame = assertDefined(frames.realFrame, "the run's frame");
+  const [first, ...others] = takeDueOrders(pending, frame, progress).map((command) => ({ command }));
+  if (first !== undefined) await run.command([first, ...others], () => ({ name: "Orders from phones" }), true);
+});

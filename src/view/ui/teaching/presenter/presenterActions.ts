@@ -1,5 +1,6 @@
 /** Handles presenter input from either lecture window. This code runs only in the projector window. */
-import { SerialQueue } from "../../../../base/serialQueue.ts";
+
+import { intention } from "../../../controllers/intentions/intention.ts";
 import {
   answerLessonQuestion,
   goToNextLessonStep,
@@ -15,7 +16,6 @@ import {
 import { getUpcomingShopKey } from "../../../store/lessons/staleMarks.ts";
 import type { WhatIfKeyAction } from "../../../store/lessons/whatIfState.ts";
 import { isSteppedView } from "../../../store/views.ts";
-import { waitForFreshFrame } from "../../../store/waitForFrame.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
@@ -26,27 +26,13 @@ import { findCommonMistake, getMistakeStep } from "./commonMistake.ts";
 import { getPhoneShop } from "./phoneShop.ts";
 import type { LecturerWindowMessage } from "./windowChannel.ts";
 
-/** Queues seeks to key events for each session, so that each starts where the previous one ended. */
-const seekQueues = new WeakMap<AppServices["session"], SerialQueue>();
-
 /** With the Write panel, the logs or the message diagram, a remote moves by their steps instead of key events. */
-function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): void {
-  const { session, store, frames } = services;
-  const queue = seekQueues.get(session) ?? new SerialQueue();
-  seekQueues.set(session, queue);
-  const placeNow = () => `${frames.latest?.virtualNow} ${frames.latest?.extent.lastSequence}`;
-  void queue.enqueue(async () => {
-    if (seekQueues.get(session) !== queue || !store.getState().isPresenting) return;
-    const before = placeNow();
-    const { layout, view } = store.getState();
-    if (layout.sidePanel === "write" || isSteppedView(view))
-      return takeStep(services, id === "turnAfter" ? "next" : "back", layout.isFollowing ? "item" : "cluster");
-    await performAction(actionById(id), services);
-    await waitForFreshFrame(frames);
-    // A search that finds no event is slow, so drop the queued presses, which would each repeat it.
-    if (id === "turnAfter" && placeNow() === before) seekQueues.delete(session);
-  });
-}
+const seekToKeyEvent = intention(async (turn, id: "turnAfter" | "turnBefore") => {
+  const { isPresenting, layout, view } = turn.store.getState();
+  if (!isPresenting) return;
+  if (layout.sidePanel !== "write" && !isSteppedView(view)) await performAction(actionById(id), turn);
+  else await takeStep(turn, id === "turnAfter" ? "next" : "back", layout.isFollowing ? "item" : "cluster");
+});
 
 function toggleSessionFlag(flag: "showsCode" | "isDoorOpen"): (services: AppServices) => void {
   return ({ store }) => {
@@ -108,8 +94,8 @@ const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) 
   sceneBefore: stepBack,
   nextLesson: openFollowingLesson,
   backToLesson: (services) => void leaveSandbox(services),
-  nextTurn: (services) => seekToKeyEvent(services, "turnAfter"),
-  turnBefore: (services) => seekToKeyEvent(services, "turnBefore"),
+  nextTurn: (services) => void seekToKeyEvent(services, "turnAfter"),
+  turnBefore: (services) => void seekToKeyEvent(services, "turnBefore"),
   arrive: goToNextLessonStep,
   tryMistake,
   pause: (services) => void performAction(actionById("playPause"), services),

@@ -76,7 +76,7 @@ export class RunBroadcaster {
     // A manually opened shop does not reappear after a lesson.
     if (selectLessonProgress(store.getState()) !== undefined) store.getState().withdrawSearchFromPhones();
     if (frame === undefined || frame.loadProgress !== undefined || frame.preview !== undefined) return;
-    await this.#submitOrders(frame);
+    await this.#submitOrders();
     const { runId, virtualNow, runHash, isPlaying } = frame;
     const markedShopId = store.getState().lecture?.classSession?.markedShopId;
     const facts = [runId, virtualNow, runHash, isPlaying, getPhoneShop(store.getState()), markedShopId, this.#numbers];
@@ -96,10 +96,10 @@ export class RunBroadcaster {
     store.getState().customersComputed(customers);
   }
 
-  async #submitOrders(frame: Frame): Promise<void> {
+  async #submitOrders(): Promise<void> {
     if (getPhoneShop(this.#services.store.getState())?.takesOrders !== true) this.#pendingOrders.clear();
     if (this.#pendingOrders.size === 0 || Date.now() - this.#orderedAt < ORDER_BATCH_INTERVAL_MS) return;
-    await submitPhoneOrders(this.#services, this.#pendingOrders, frame);
+    await submitPhoneOrders(this.#services, this.#pendingOrders);
     this.#orderedAt = Date.now();
   }
 

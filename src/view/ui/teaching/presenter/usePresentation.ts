@@ -4,7 +4,7 @@ import { syncLessonWithRun } from "../../../controllers/lessons/lessonPlayback.t
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setHistoryLectureId } from "../../../storage/lectureStorage.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
-import { isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { isScreenEnlarged } from "../../../store/lessons/lessonText.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { ACTIONS } from "../../shared/actions/actions.ts";
@@ -12,7 +12,7 @@ import { closeTopmostLayer } from "../../shared/actions/dismissibleLayers.ts";
 import { togglePresentation } from "../../shared/actions/fullscreen.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
 import { type AppServices, useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
-import { handleSandboxKey, playOnFirstCommand } from "../lessons/sandbox.ts";
+import { handleSandboxKey } from "../lessons/sandbox.ts";
 import { hostClassSession } from "./hostClassSession.ts";
 import { buildLectureView } from "./lectureView.ts";
 import { leaveFullscreen, onFullscreenExit, openLecturerWindow, startPresenting } from "./presentationLifecycle.ts";
@@ -170,8 +170,6 @@ export function usePresentation(): LectureView | undefined {
   useEffect(keepScreenOn, []);
   useEffect(() => void notifyOnError(services, () => startPresenting(services)), [services]);
   useEffect(() => (lesson === undefined ? undefined : syncLessonWithRun(services)), [services, lesson]);
-  const isFree = useViewState(isExploringLesson);
-  useEffect(() => (isFree ? playOnFirstCommand(services) : undefined), [services, isFree]);
   const { store } = services;
   const isBegun = useViewState(({ lecture }) => lecture !== undefined);
   const isLoading = useViewState(isLessonLoading);

@@ -7,6 +7,7 @@ import { puzzleNames } from "../../../../data/puzzles/puzzles.ts";
 import { isOverloadPuzzle } from "../../../../model/protocol/lessons/puzzle.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { leaveLessons, startLesson } from "../../../controllers/runLifecycle.ts";
+import { playRun } from "../../../controllers/timeline/playback.ts";
 import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { saveSolvedPuzzle } from "../../../storage/solvedPuzzles.ts";
 import { isLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
@@ -123,8 +124,8 @@ function getPrimaryAction(
   services: AppServices,
   { scenario, index, stage }: AttemptProps,
 ): readonly [say: string, go: () => unknown] {
-  const { session, store } = services;
-  if (stage === "waiting") return ["Let it run", () => session.play()];
+  const { store } = services;
+  if (stage === "waiting") return ["Let it run", () => playRun(services)];
   if (stage === "running" || stage === "judged")
     return ["Skip to the end", () => seekTo(services, scenario.puzzle.until)];
   if (stage === "missed") return ["Try again", () => startLesson(services, scenario)];

@@ -8,6 +8,7 @@ import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
 import { withoutMoves } from "../../../../data/scenarios/lessons/puzzleFile.ts";
 import type { PuzzleOutcome } from "../../../../model/protocol/lessons/puzzle.ts";
 import { movesIn, type PuzzleMove } from "../../../../model/protocol/lessons/puzzleMoves.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startLesson } from "../../../controllers/runLifecycle.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
@@ -31,6 +32,14 @@ function mayDiffer(current: ViewState, previous: ViewState): boolean {
   return isOtherRun || current.undoRuns !== previous.undoRuns || current.search.sent?.at !== previous.search.sent?.at;
 }
 
+const holdAtPuzzleEnd = intention(
+  async ({ run, store }) => {
+    const puzzle = store.getState().scenario?.puzzle;
+    if (puzzle !== undefined) await run.holdAt(puzzle.until);
+  },
+  { isBlind: true },
+);
+
 /**
  * Stops the run at the puzzle's end time, and calls `onAttempt` when the moves or outcome change. Returns a cleanup
  * function.
@@ -47,7 +56,8 @@ export function watchPuzzleAttempts(
   const judgeIfChanged = async () => {
     if (!isOpen()) return;
     // Set the limit every time, because a newly opened run has none, even after undo.
-    const [, { inputs }] = await Promise.all([session.holdAt(puzzle.until), session.inputs()]);
+    await holdAtPuzzleEnd(services);
+    const { inputs } = await session.inputs();
     const digest = inputsDigest(inputs);
     if (!isOpen() || digest === judgement?.digest) return;
     judgement?.controller.abort();
@@ -67,9 +77,6 @@ export function watchPuzzleAttempts(
   void notifyOnError(services, judgeIfChanged);
   const stop = store.subscribe((current, previous) => {
     if (mayDiffer(current, previous)) void notifyOnError(services, judgeIfChanged);
-    // Release the limit, which may have been set on a run that opened just as the user left the puzzle.
-    if (current.scenario?.puzzle === undefined && previous.scenario?.puzzle !== undefined)
-      void session.holdAt(undefined);
   });
   return () => {
     isCancelled = true;
@@ -79,14 +86,12 @@ export function watchPuzzleAttempts(
 }
 
 /** Removes the move at `moveIndex` and all later moves, and rewinds to the time of that move. */
-export async function takeBackMove(services: AppServices, scenario: LoadedPuzzle, moveIndex: number): Promise<void> {
-  await notifyOnError(services, async () => {
-    const { inputs } = await services.session.inputs();
-    const move = movesIn(inputs)[moveIndex];
-    if (move === undefined) return;
-    await startLesson(services, scenario, {
-      inputs: withoutMoves(inputs, movesIn(inputs).slice(moveIndex)),
-      at: move[0].at,
-    });
+export const takeBackMove = intention(async (turn, scenario: LoadedPuzzle, moveIndex: number): Promise<void> => {
+  const { inputs } = await turn.session.inputs();
+  const move = movesIn(inputs)[moveIndex];
+  if (move === undefined) return;
+  await startLesson(turn, scenario, {
+    inputs: withoutMoves(inputs, movesIn(inputs).slice(moveIndex)),
+    at: move[0].at,
   });
-}
+});

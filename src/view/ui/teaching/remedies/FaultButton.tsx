@@ -22,7 +22,7 @@ export function FaultButton({ replica }: { readonly replica: ReplicaSummary }) {
   const services = useServices();
   const [verb, command] = chooseFaultStep(replica);
   return (
-    <Button kind="main" onClick={() => void dispatchCommand(services, command, { resume: "always" })}>
+    <Button kind="main" onClick={() => void dispatchCommand(services, command)}>
       {verb} {displayName(replica.replicaId)}
     </Button>
   );

@@ -32,8 +32,8 @@ export function BackupSchedule({ overview }: { readonly overview: BackupOverview
   const { at, backups } = overview;
   const isScripted = lastScriptedAt > at;
   const text = describeBackupSchedule(overview, isScripted);
-  const start = (): Promise<boolean> =>
-    dispatchCommand(services, { kind: "backup", interval: BACKUP_INTERVAL }, { resume: "always", playsRealTime: true });
+  const start = (): Promise<unknown> =>
+    dispatchCommand(services, { kind: "backup", interval: BACKUP_INTERVAL }, { playsRealTime: true });
   return (
     <>
       {text === undefined ? null : <p className="diagram-story-note muted">{text}</p>}

@@ -35,8 +35,7 @@ function NextStep({ phase, overview }: Pick<BackupNarration, "phase"> & { readon
   const { category } = overview;
   if (phase === "deleted" || phase === "spreading") return <RestoreReplicaButton overview={overview} />;
   if (phase !== "intact") return null;
-  const deleteAll = () =>
-    dispatchCommand(services, { kind: "deleteCategory", client: clientId(1), category }, { resume: "always" });
+  const deleteAll = () => dispatchCommand(services, { kind: "deleteCategory", client: clientId(1), category });
   return (
     <Button kind="main" onClick={() => void deleteAll()}>
       Delete all {nameItem(category)}s

@@ -1,6 +1,6 @@
 /** The replicas' products, and the writes and backups. It shows why replication is not a backup. */
 
-import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../model/protocol/session.ts";
 import { narrateBackups } from "../../../narration/backups/backupStories.ts";
 import { DEFAULT_CATEGORY } from "../../../narration/backups/restoreText.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
@@ -23,7 +23,7 @@ import "./backups.css";
 
 const DIAGRAM_NAME = "Backups";
 
-const fetchBackups = (session: ClusterSession) => session.query("backups", DEFAULT_CATEGORY);
+const fetchBackups = (session: SessionReader) => session.query("backups", DEFAULT_CATEGORY);
 
 function isQuestionOpen(state: ViewState): boolean {
   const progress = selectLessonProgress(state);

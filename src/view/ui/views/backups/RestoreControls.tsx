@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import { type Micros, NEVER } from "../../../../base/units.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { restoreCluster } from "../../../controllers/backups/restoreCluster.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { pauseRun } from "../../../controllers/timeline/playback.ts";
 import { describeCost } from "../../../narration/backups/restoreText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
@@ -43,11 +43,11 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
   const showsResult = isRecovered(overview) && choice.restores !== restoreCount;
   const choose = (to: Micros) => {
     setChoice({ to, restores: restoreCount });
-    if (isPlaying) void notifyOnError(services, () => services.session.pause());
+    if (isPlaying) void pauseRun(services);
   };
   const press = () => {
     if (showsResult || isPlaying) choose(point.to);
-    else void notifyOnError(services, () => restoreCluster(services, point, category));
+    else void restoreCluster(services, point, category);
   };
   const verb = isPlaying ? "Pause to restore" : "Restore";
   const lacksLog = replaysLog && !writes.some(({ backupAt }) => backupAt === point.backupAt);

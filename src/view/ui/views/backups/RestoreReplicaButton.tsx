@@ -1,11 +1,19 @@
 /** Restores one follower from the newest backup that has the deleted products. */
 import { nameOf } from "../../../../base/ids.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
+import type { Command } from "../../../../model/protocol/commands.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
+import { playRun } from "../../../controllers/timeline/playback.ts";
 import { findLastIntactBackup } from "../../../narration/backups/backupStories.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+
+/** In a playing run, the products would be gone again before they could be drawn. */
+const pauseAndRestore = intention(async (turn, command: Command) => {
+  await turn.run.pause();
+  await dispatchCommand(turn, command);
+});
 
 export function RestoreReplicaButton({ overview }: { readonly overview: BackupOverview }) {
   const services = useServices();
@@ -14,14 +22,9 @@ export function RestoreReplicaButton({ overview }: { readonly overview: BackupOv
   const backup = findLastIntactBackup(overview);
   if (only === undefined || backup === undefined || overview.problem !== undefined) return null;
   const isWaiting = !isPlaying && overview.restore?.at === overview.at;
-  const press = async () => {
-    if (isWaiting) return services.session.play();
-    // In a playing run, the products would be gone again before they could be drawn.
-    await services.session.pause();
-    await dispatchCommand(services, { kind: "restoreBackup", to: backup.to, replayLog: false, only });
-  };
+  const command: Command = { kind: "restoreBackup", to: backup.to, replayLog: false, only };
   return (
-    <Button onClick={() => void notifyOnError(services, press)}>
+    <Button onClick={() => void (isWaiting ? playRun(services) : pauseAndRestore(services, command))}>
       {isWaiting ? "Continue the run" : `Restore ${nameOf(only)} alone`}
     </Button>
   );

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from "react";
 import { seconds } from "../../../../base/units.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { pauseRun } from "../../../controllers/timeline/playback.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 
 const TIME_TO_NOTICE = seconds(8);
@@ -24,7 +24,6 @@ export function usePauseToDecide(overview: BackupOverview | undefined): void {
     previous.current = overview?.at;
     if (overview === undefined || from === undefined || !services.store.getState().isPlaying) return;
     const pauseAt = findPauseTime(overview);
-    if (pauseAt !== undefined && from < pauseAt && pauseAt <= overview.at)
-      void notifyOnError(services, () => services.session.pause());
+    if (pauseAt !== undefined && from < pauseAt && pauseAt <= overview.at) void pauseRun(services);
   }, [services, overview]);
 }

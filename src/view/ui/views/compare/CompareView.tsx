@@ -2,6 +2,8 @@
  * The Compare view. It replays the same seed and commands under two to six settings, or compares two branches. A
  * separate worker computes the runs while the open run is paused.
  */
+
+import { intention } from "../../../controllers/intentions/intention.ts";
 import type { Branch } from "../../../store/timeline/branch.ts";
 import "./compare.css";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
@@ -15,7 +17,6 @@ import {
 import { hasController, protocolOf } from "../../../../model/protocol/config/clusterTraits.ts";
 import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { describeDroppedOptions } from "../../../store/leaderless/droppedOptions.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "../../../store/membership/membershipView.ts";
 import type { CompareChoices } from "../../../store/openViews.ts";
@@ -58,18 +59,18 @@ function summarizeOpenRun({ store, frames }: AppServices, { config }: RunInputs)
   };
 }
 
+const readOpenRun = intention(async (turn): Promise<DescribedRun> => {
+  const { inputs, at } = await turn.session.inputs();
+  return { inputs, at, ...summarizeOpenRun(turn, inputs) };
+});
+
 /** The open run, which is paused while the view is open; undefined until its inputs are known. */
 function useOpenRun(): DescribedRun | undefined {
   const services = useServices();
   const [run, setOpen] = useState<DescribedRun>();
   useEffect(() => {
-    const { session } = services;
     let isOver = false;
-    void notifyOnError(services, async () => {
-      await session.pause();
-      const { inputs, at } = await session.inputs();
-      if (!isOver) setOpen({ inputs, at, ...summarizeOpenRun(services, inputs) });
-    });
+    void readOpenRun(services).then((openRun) => isOver || setOpen(openRun));
     return () => {
       isOver = true;
     };

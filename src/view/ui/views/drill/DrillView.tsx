@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { readDrillLink } from "../../../../drill/drillLink.ts";
 import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
-import { readOpenSetup } from "../../../controllers/config/openCluster.ts";
+import { readOpenCluster } from "../../../controllers/config/openCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { ClusterFormDialog } from "../../shared/clusterForm/ClusterFormDialog.tsx";
 import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
@@ -31,9 +31,7 @@ function useStageSetup(services: AppServices): ClusterSetup | undefined {
     if (drillLink !== undefined || scenario?.drillResult !== undefined) return;
     // If the stage's settings cannot be used, the form starts from the default cluster.
     const hasTable = getDrillSession(services).store.getState().table !== undefined;
-    void notifyOnError(services, () => readOpenSetup(services)).then((current) =>
-      setSetup(hasTable ? current : (current ?? {})),
-    );
+    void readOpenCluster(services).then((current) => setSetup(current?.setup ?? (hasTable ? undefined : {})));
   }, [services]);
   return setup;
 }

@@ -176,14 +176,14 @@ export class DrillSession {
   }
 }
 
-const sessions = new WeakMap<AppServices, DrillSession>();
+const sessions = new WeakMap<AppServices["store"], DrillSession>();
 
 /** Returns the page's single session, creating it on the first call. */
 export function getDrillSession(services: AppServices): DrillSession {
-  let session = sessions.get(services);
+  let session = sessions.get(services.store);
   if (session === undefined) {
     session = new DrillSession(services);
-    sessions.set(services, session);
+    sessions.set(services.store, session);
     trackShownDrill(services.store, session.store);
   }
   return session;

@@ -4,8 +4,7 @@ import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import { configOfSetup } from "../../../../drill/clusterSetup.ts";
 import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../../drill/drillTypes.ts";
 import { isDrillShown } from "../../../controllers/drillNavigation.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { queueRunChange } from "../../../controllers/runChangeQueue.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { replaceRun } from "../../../controllers/runLifecycle.ts";
 import type { DrillResult } from "../../../store/drillResult.ts";
 import { checkDisplayLimits, loadWordVectorsIfNeeded, parseScenarioRun } from "../../files/scenarios/scenarioFiles.ts";
@@ -36,25 +35,21 @@ export function fitsStage(setup: ClusterSetup): boolean {
   return checkDisplayLimits({ config: configOfSetup(setup) }) === undefined;
 }
 
-async function openOnStage(services: AppServices, text: string, id: string, drillResult: DrillResult): Promise<void> {
-  const { store } = services;
-  const drill = getDrillSession(services);
+const openOnStage = intention(async (turn, text: string, id: string, drillResult: DrillResult): Promise<void> => {
+  const { store } = turn;
+  const drill = getDrillSession(turn);
   await loadWordVectorsIfNeeded(text);
   const run = parseScenarioRun(text, "Failover drill");
-  if ("problem" in run) return store.getState().notify(run.problem);
-  // The user's own run may still be opening behind the table, and replacing it now would cancel and lose it.
-  if (drill.watchedId === undefined) await queueRunChange(services, async () => undefined);
+  if ("problem" in run) return turn.refuse(run.problem);
   if (!isDrillShown(store.getState())) return;
   // A double click must not open the run twice.
   if (drill.watchedId === id) return;
   drill.watchedId = id;
-  stopAtWrongAnswers(services);
   const scenario = { ...run, drillResult };
-  await replaceRun(services, { inputs: run.inputs, at: run.at, scenario, view: "stage" }, "");
-  const state = store.getState();
-  if (state.scenario === scenario) state.drillRunOpened();
+  if (await replaceRun(turn, { inputs: run.inputs, at: run.at, scenario, view: "stage" }, ""))
+    store.getState().drillRunOpened();
   else if (drill.watchedId === id) drill.watchedId = undefined;
-}
+});
 
 async function openOrDownload(
   services: AppServices,
@@ -63,7 +58,10 @@ async function openOrDownload(
   result: DrillResult,
 ): Promise<void> {
   const text = `${JSON.stringify(scenario, undefined, 2)}\n`;
-  if (fitsStage(scenario)) return await notifyOnError(services, () => openOnStage(services, text, id, result));
+  if (fitsStage(scenario)) {
+    stopAtWrongAnswers(services);
+    return await openOnStage(services, text, id, result);
+  }
   const name = `${id}.json`;
   download(name, new Blob([text], { type: "application/json" }));
   services.store

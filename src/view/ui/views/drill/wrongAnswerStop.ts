@@ -47,7 +47,7 @@ export function stopAtWrongAnswers(services: AppServices): void {
   store.subscribe((next, before) => {
     const answer = selectDrillResult(next)?.wrongAnswer;
     if (answer === undefined || next.view === "drill") return;
-    // Unlike `session.holdAt`, going back a frame does not keep the user from seeking to a later time.
+    // Unlike `holdAt`, going back a frame does not keep the user from seeking to a later time.
     if (hasPlayedPast(answer, next, before)) void seekTo(services, answer.at);
     if (selectShownWrongAnswer(next) === undefined || selectShownWrongAnswer(before) === answer) return;
     next.wrongAnswerReached();

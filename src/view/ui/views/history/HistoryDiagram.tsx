@@ -2,7 +2,7 @@
 
 import { useCallback } from "react";
 import { canTakeEffect } from "../../../../model/protocol/guarantees/itemHistory.ts";
-import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../model/protocol/session.ts";
 import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { useViewState } from "../../shared/hooks/appContext.ts";
@@ -27,10 +27,10 @@ function Message({ text }: { readonly text: string }) {
 
 function ProductHistory({ id, isFree }: { readonly id: string; readonly isFree?: boolean }) {
   const { answer: history, problem } = useRunQuery(
-    useCallback((session: ClusterSession) => session.query("itemHistory", id), [id]),
+    useCallback((session: SessionReader) => session.query("itemHistory", id), [id]),
   );
   const { answer: copies = [] } = useRunQuery(
-    useCallback((session: ClusterSession) => session.query("itemCopies", id), [id]),
+    useCallback((session: SessionReader) => session.query("itemCopies", id), [id]),
   );
   // The lesson has already shown the instructions, and its panel leaves little space for the controls.
   const isSandbox = useViewState(isExploringLesson);

@@ -1,6 +1,6 @@
 /** The replicas' queues and the chart of the load. It shows how retries keep a cluster overloaded. */
 
-import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../model/protocol/session.ts";
 import { describeClientLimit } from "../../../narration/overload/overloadStories.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import { isExploringLesson } from "../../../store/lessons/lessonProgress.ts";
@@ -16,7 +16,7 @@ import "./overload.css";
 
 const DIAGRAM_NAME = "Queues and load";
 
-const fetchLoad = (session: ClusterSession) => session.query("load");
+const fetchLoad = (session: SessionReader) => session.query("load");
 
 function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
   const { answer, problem } = useRunQuery(fetchLoad);

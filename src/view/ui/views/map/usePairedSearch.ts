@@ -4,7 +4,7 @@ import { range } from "d3";
 import { useCallback, useEffect, useMemo } from "react";
 import { assertDefined } from "../../../../base/assert.ts";
 import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
-import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../model/protocol/session.ts";
 import { createVectorQuery } from "../../../controllers/search/searchQueries.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import {
@@ -37,7 +37,7 @@ export function listExampleQueries(model: MapModel): readonly SearchQuery[] {
 
 /** Resolves to undefined if there is no query to search for. */
 export async function askForPairedSearch(
-  session: ClusterSession,
+  session: SessionReader,
   pair: ReplicaPair,
   candidates: readonly SearchQuery[],
   k: number,
@@ -58,7 +58,7 @@ export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch |
   const queries = useMemo(() => (query ? [query] : scripted.map(searchCommandToQuery)), [query, scripted]);
   const k = useViewState(({ searchK, config }) => scripted[0]?.k ?? searchK ?? config?.workload.k ?? 1);
   const fetchPair = useCallback(
-    (session: ClusterSession) => askForPairedSearch(session, pair, queries, k),
+    (session: SessionReader) => askForPairedSearch(session, pair, queries, k),
     [pair, queries, k],
   );
   const result = useRunQuery(fetchPair, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });

@@ -1,25 +1,28 @@
 /** The causes of a lost write, a stale read or a violation: one sentence, then what each replay showed. */
 import type { ReactNode } from "react";
 import type { OutcomeCauses, TestedCause } from "../../../../model/protocol/events/outcomeCauses.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { rewriteRun } from "../../../controllers/runLifecycle.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
-import { type AppServices, useServices } from "../../shared/hooks/appContext.ts";
+import { useServices } from "../../shared/hooks/appContext.ts";
 import type { CausesResult } from "./useOutcomeCauses.ts";
 
-async function openReplay(
-  services: AppServices,
-  { text, inputs }: TestedCause,
-  { end: at, omitsLaterFaults }: OutcomeCauses,
-): Promise<void> {
-  const describe = (branch: string): string =>
-    `Replayed without this cause${omitsLaterFaults ? " and the faults that followed the outcome" : ""}. The earlier run is kept as “${branch}”.`;
-  const replay = { inputs, isAdapted: true, at, name: `Replay without the cause “${text}”`, isReplay: true, describe };
-  await rewriteRun(
-    services,
-    () => replay,
-    () => services.session.pause(),
-  );
-}
+const openReplay = intention(
+  async (turn, { text, inputs }: TestedCause, { end: at, omitsLaterFaults }: OutcomeCauses): Promise<void> => {
+    const describe = (branch: string): string =>
+      `Replayed without this cause${omitsLaterFaults ? " and the faults that followed the outcome" : ""}. The earlier run is kept as “${branch}”.`;
+    const replay = {
+      inputs,
+      isAdapted: true,
+      at,
+      name: `Replay without the cause “${text}”`,
+      isReplay: true,
+      describe,
+    };
+    await turn.run.pause();
+    await rewriteRun(turn, () => replay);
+  },
+);
 
 export function CauseList({ result }: { readonly result: CausesResult }): ReactNode {
   const services = useServices();

@@ -2,7 +2,7 @@
 import { type Micros, micros, millis, seconds } from "../../../../base/units.ts";
 import type { Chronicle, ChronicleMessage } from "../../../../model/protocol/events/chronicle.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../model/protocol/session.ts";
 import type { ChroniclePart } from "../../../narration/messageDiagram/chronicleSelection.ts";
 
 const MAX_EVENTS_PER_QUERY = 4_000;
@@ -25,11 +25,11 @@ function countEvents(chronicles: readonly Chronicle[], end: Micros): number {
 }
 
 export class ChronicleWindow {
-  readonly #session: ClusterSession;
+  readonly #session: SessionReader;
   /** Each chronicle begins where the previous one ends. */
   #cached: { readonly key: string; readonly chronicles: readonly Chronicle[] } = { key: "", chronicles: [] };
 
-  constructor(session: ClusterSession) {
+  constructor(session: SessionReader) {
     this.#session = session;
   }
 

@@ -3,6 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { toMillis } from "../../../../../src/base/units.ts";
 import { explanationHolds, formatSceneAnswer } from "../../../../../src/data/scenarios/lessons/lessonAnswers.ts";
+import { tryCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
 import {
   answerLessonQuestion,
   goToNextLessonStep,
@@ -11,7 +12,6 @@ import {
   syncLessonWithRun,
 } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
-import { tryCommand } from "../../../../../src/view/controllers/tryCommand.ts";
 import {
   getSceneAnswer,
   getSceneQuestion,

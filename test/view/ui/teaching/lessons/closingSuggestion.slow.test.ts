@@ -3,7 +3,6 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { isReplica } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { lessonNames } from "../../../../../src/data/lessons/catalog.ts";
-import { getLatestState } from "../../../../../src/view/controllers/dispatchCommand.ts";
 import { playLesson, syncLessonWithRun } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
 import { selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { isShardOverview } from "../../../../../src/view/store/shards/shardSelection.ts";

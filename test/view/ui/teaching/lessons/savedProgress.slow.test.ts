@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createPausedRunContent } from "../../../../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
+import { tryCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
 import {
   answerLessonQuestion,
   goToNextLessonStep,
@@ -9,7 +10,6 @@ import {
   playLesson,
   syncLessonWithRun,
 } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
-import { tryCommand } from "../../../../../src/view/controllers/tryCommand.ts";
 import {
   createLessonProgress,
   getStopTime,

@@ -6,7 +6,7 @@ import { loadWordTable } from "../../../../../data/wordVectors/wordTable.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import type { Item, ItemPayload } from "../../../../../model/protocol/item.ts";
-import type { ClusterSession } from "../../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../../model/protocol/session.ts";
 import { sendItemRequest } from "../../../../controllers/following/itemRequests.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { embedImportedText, selectDataset } from "../../../../controllers/search/searchQueries.ts";
@@ -35,7 +35,7 @@ interface ItemFormProps {
 }
 
 /** The run's inputs have the writes of every shard. */
-async function findFreeId(session: ClusterSession): Promise<string> {
+async function findFreeId(session: SessionReader): Promise<string> {
   const { config, commands } = (await session.inputs()).inputs;
   const { dataset } = config.workload;
   const writtenIds = commands.flatMap(({ command }) => (command.kind === "write" ? [command.draft.id] : []));

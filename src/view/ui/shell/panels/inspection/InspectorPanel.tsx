@@ -1,7 +1,7 @@
 /** The inspector: a message beside the state of its receiver, or a replica, as they are at the playhead. */
 import { type ReactNode, useEffect, useMemo, useRef } from "react";
 import type { InspectionTarget } from "../../../../../model/protocol/inspection/inspection.ts";
-import type { ClusterSession } from "../../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../../model/protocol/session.ts";
 import { createInspectionReader } from "../../../../controllers/inspection/inspectionReader.ts";
 import { describeMessage, type MessageText } from "../../../../narration/inspection/messageText.ts";
 import { describeReplica, type ReplicaText } from "../../../../narration/inspection/replicaText.ts";
@@ -47,7 +47,7 @@ export default function InspectorPanel({ target }: { readonly target: Inspection
   const history = useViewState(({ runId, extent }) => `${runId} ${extent.branch}`);
   const query = useMemo(() => {
     const readTarget = createInspectionReader(target);
-    return async (session: ClusterSession) => ({ history, shown: target, inspection: await readTarget(session) });
+    return async (session: SessionReader) => ({ history, shown: target, inspection: await readTarget(session) });
   }, [target, history]);
   const { answer, problem } = useRunQuery(query, { keepsPrevious: true });
   const isInLesson = useViewState((state) => selectLessonProgress(state) !== undefined);

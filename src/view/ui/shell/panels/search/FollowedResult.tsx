@@ -1,6 +1,6 @@
 /** Points out the followed item in search results. */
 import { type ReactNode, useCallback } from "react";
-import type { ClusterSession } from "../../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../../model/protocol/session.ts";
 import { describeRanks } from "../../../../narration/following/rankText.ts";
 import { useViewState } from "../../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../shared/hooks/useRunQuery.ts";
@@ -28,7 +28,7 @@ export function FollowedRanks(): ReactNode {
   );
   const query = useViewState(({ answeredQuery }) => (hasDroppedOut ? answeredQuery.vector : undefined));
   const { answer: longer } = useRunQuery(
-    useCallback(async (session: ClusterSession) => query && session.query("search", query, MAX_SEARCH_K), [query]),
+    useCallback(async (session: SessionReader) => query && session.query("search", query, MAX_SEARCH_K), [query]),
     { intervalMs: POLL_INTERVAL_MS },
   );
   const ranks = id && comparison && describeRanks(id, comparison, longer);

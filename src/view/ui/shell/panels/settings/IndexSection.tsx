@@ -9,7 +9,8 @@ import type {
   IndexReport,
   ReplicaIndexReport,
 } from "../../../../../model/protocol/search/indexReports.ts";
-import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { changeConfig } from "../../../../controllers/config/changeConfig.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { openSearch } from "../../../../controllers/search/search.ts";
 import { createVectorQuery } from "../../../../controllers/search/searchQueries.ts";
 import { displayName } from "../../../../names/shownNames.ts";

@@ -3,7 +3,7 @@
 import { useEffect, useState } from "react";
 import type { LinkQuality, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import type { LatencyModel } from "../../../../../model/protocol/network/latency.ts";
-import { queueConfigChange } from "../../../../controllers/config/configQueue.ts";
+import { changeConfig } from "../../../../controllers/config/changeConfig.ts";
 import { extraLatencyOfLink } from "../../../../store/network/linkLatency.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";
@@ -43,11 +43,8 @@ interface LatencyProps extends QualityProps {
 /** Returns a function that changes the quality of a link or of the network. Problems appear in a notice. */
 function useChangeQuality(scope: QualityScope) {
   const services = useServices();
-  const notifyProblem = (problem: string | undefined) => {
-    if (problem !== undefined) services.store.getState().notify(problem);
-  };
   return (change: (quality: LinkQuality) => LinkQuality) =>
-    void queueConfigChange(services, (newest) => scope.command(change(scope.read(newest)))).then(notifyProblem);
+    void changeConfig(services, (newest) => scope.command(change(scope.read(newest))));
 }
 
 function LatencyFields({ scope, config, lens, isMixturePart = false }: LatencyProps) {

@@ -3,7 +3,8 @@
 import { useShallow } from "zustand/react/shallow";
 import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
 import type { ConfigTakesEffect, MembershipChange } from "../../../../../model/protocol/membership/membership.ts";
-import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { changeConfig } from "../../../../controllers/config/changeConfig.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { displayName } from "../../../../names/shownNames.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

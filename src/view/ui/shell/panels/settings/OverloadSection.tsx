@@ -3,7 +3,8 @@
 import { plural } from "../../../../../base/formatText.ts";
 import { formatDuration } from "../../../../../base/formatTime.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
-import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { changeConfig } from "../../../../controllers/config/changeConfig.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { changeRetries } from "../../../../controllers/overload/changeRetries.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";

@@ -15,8 +15,8 @@ const SCAN_TIME = millis(100);
 const SLOW_SCANS = `exact searches that take ${formatDuration(SCAN_TIME)}`;
 
 /** No command changes the time of a search, so the run is replayed with it. */
-function replayWithScanTime(services: AppServices): Promise<void> {
-  return rewriteRun(services, (inputs) => {
+async function replayWithScanTime(services: AppServices): Promise<void> {
+  await rewriteRun(services, (inputs) => {
     const { cluster } = inputs.config;
     const costs = { scanTime: SCAN_TIME, visitTime: cluster.visitTime || defaultVisitTime(SCAN_TIME) };
     return {

@@ -8,6 +8,7 @@ import type { ClusterConfig, Rules } from "../../../../../model/protocol/config/
 import { DEFAULT_RULES, TUTORIAL_RULES } from "../../../../../model/protocol/config/defaults.ts";
 import { labelRule } from "../../../../../model/protocol/config/ruleLabels.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../../controllers/intentions/intention.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
@@ -87,6 +88,14 @@ function SingleEntrySwitch({ cluster }: { readonly cluster: ClusterConfig }): Re
   ) : null;
 }
 
+const chooseTextbookRules = intention(async (turn) => {
+  const rules = turn.store.getState().config?.cluster.rules;
+  for (const [rule] of RULE_NOTES) {
+    if (DEFAULT_RULES[rule] && !TUTORIAL_RULES[rule] && rules?.[rule])
+      await dispatchCommand(turn, { kind: "setRule", rule, on: false });
+  }
+});
+
 /** Includes a button that selects the simplified elections found in most tutorials. */
 export function SafetyRulesSection({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
@@ -94,18 +103,14 @@ export function SafetyRulesSection({ cluster }: { readonly cluster: ClusterConfi
   const notes = useViewState(
     useShallow((state) => RULE_NOTES.filter(([rule]) => selectSupports(state, featureOfRule(rule)))),
   );
-  const tutorial = async () => {
-    for (const [rule] of RULE_NOTES) {
-      if (DEFAULT_RULES[rule] && !TUTORIAL_RULES[rule] && rules[rule])
-        await dispatchCommand(services, { kind: "setRule", rule, on: false });
-    }
-  };
   return (
     <SettingsSection title="Safety rules" summary={summarizeRuleChanges(notes, rules) ?? "standard"}>
       <p className="note">Turning a rule off voids its guarantee for the rest of the run.</p>
       <RuleSwitches notes={notes} rules={rules} />
       {notes.length < RULE_NOTES.length ? null : <SingleEntrySwitch cluster={cluster} />}
-      {notes.length < RULE_NOTES.length ? null : <Button onClick={() => void tutorial()}>Textbook elections</Button>}
+      {notes.length < RULE_NOTES.length ? null : (
+        <Button onClick={() => void chooseTextbookRules(services)}>Textbook elections</Button>
+      )}
     </SettingsSection>
   );
 }

@@ -4,12 +4,12 @@ import { rewriteRun } from "../../../../controllers/runLifecycle.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
 
 /** `setting` completes "replayed with". */
-export function replayWithSetting(
+export async function replayWithSetting(
   services: AppServices,
   change: Partial<ClusterConfig>,
   setting: string,
 ): Promise<void> {
-  return rewriteRun(services, (inputs) => ({
+  await rewriteRun(services, (inputs) => ({
     inputs: { ...inputs, config: { ...inputs.config, cluster: { ...inputs.config.cluster, ...change } } },
     name: `With ${setting}`,
     isReplay: true,

@@ -4,6 +4,8 @@ import { type Command, createKillCommand } from "../../../../../model/protocol/c
 import { listOwnMembers } from "../../../../../model/protocol/controller/controllerMembers.ts";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
 import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../../controllers/intentions/intention.ts";
 import { createRollingRestart } from "../../../../controllers/membership/membershipMenu.ts";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { describeControllerFault } from "../../../../store/controller/controllerStatusText.ts";
@@ -115,7 +117,7 @@ export function buildMachineMenu(
         id: "restartAll",
         name: "Rolling restart",
         note: warning,
-        perform: (services) => createCommandAction([planRestart(services)])(services),
+        perform: intention((turn) => dispatchCommand(turn, planRestart(turn))),
       },
       ...((isUp || shards.length === 0) && canLeave ? [leaveEntry] : []),
     ],

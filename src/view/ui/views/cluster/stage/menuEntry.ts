@@ -2,7 +2,8 @@
 
 import { type Address, CONTROLLER } from "../../../../../base/ids.ts";
 import type { Command } from "../../../../../model/protocol/commands.ts";
-import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { type DispatchOptions, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { type Intention, intention } from "../../../../controllers/intentions/intention.ts";
 import { displayName } from "../../../../names/shownNames.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
@@ -18,7 +19,7 @@ export interface MenuEntry {
   readonly unavailableReason?: string | undefined;
   /** The keyboard shortcut with the same effect, if there is one. */
   readonly key?: string;
-  readonly perform?: (services: AppServices) => void | Promise<void>;
+  readonly perform?: (services: AppServices) => unknown;
   readonly choices?: readonly MenuEntry[];
 }
 
@@ -26,10 +27,10 @@ export interface MenuEntry {
 export type MenuGroup = readonly MenuEntry[];
 
 /** Returns an action that sends the commands in sequence, stopping at the first rejection. */
-export function createCommandAction(commands: readonly Command[], options?: Parameters<typeof dispatchCommand>[2]) {
-  return async (services: AppServices) => {
-    for (const command of commands) if (!(await dispatchCommand(services, command, options))) return;
-  };
+export function createCommandAction(commands: readonly Command[], options?: DispatchOptions): Intention {
+  return intention(async (turn) => {
+    for (const command of commands) if (!(await dispatchCommand(turn, command, options))) return;
+  });
 }
 
 /** A menu entry that sends the commands in sequence. */

@@ -5,10 +5,10 @@ import type { Address } from "../../../../../base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../../base/units.ts";
 import type { Command, NextMessage } from "../../../../../model/protocol/commands.ts";
 import type { Frame, MessageFrame } from "../../../../../model/protocol/frame.ts";
-import { dispatchTogether } from "../../../../controllers/dispatchTogether.ts";
+import type { CommandOutcome } from "../../../../../model/protocol/session.ts";
+import { dispatchCommand, tryCommand } from "../../../../controllers/dispatchCommand.ts";
 import { openInspector } from "../../../../controllers/inspection/inspector.ts";
-import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
-import { tryCommand } from "../../../../controllers/tryCommand.ts";
+import { pauseRun } from "../../../../controllers/timeline/playback.ts";
 import { isInFlight } from "../../../../layout/network/messagePositions.ts";
 import { displayName } from "../../../../names/shownNames.ts";
 import { identifyMessage } from "../../../../store/inspection/inspectorPanel.ts";
@@ -75,8 +75,7 @@ function listMessagesBetween({ flights, virtualNow }: Frame, a: Address, b: Addr
 export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefined): MenuGroup {
   const entries: MenuEntry[] = [];
   if (frame?.isPlaying === true) {
-    const perform = ({ session }: AppServices) => session.pause();
-    entries.push({ id: "pauseForMessage", name: "Pause to choose a message", perform });
+    entries.push({ id: "pauseForMessage", name: "Pause to choose a message", perform: pauseRun });
   } else if (frame !== undefined) {
     const flights = listMessagesBetween(frame, a, b).slice(0, MAX_LISTED_MESSAGES);
     entries.push({
@@ -112,16 +111,17 @@ export function dropSentMessagesEntries(sender: Address, frame: Frame | undefine
     .filter(({ from, lostAt }) => from === sender && lostAt === undefined)
     .map(({ id }): Command => ({ kind: "message", flight: id, action: { kind: "drop" } }));
   const name = "Drop its messages";
-  const perform = (services: AppServices): Promise<void> => dispatchTogether(services, dropCommands, { name });
-  return dropCommands.length === 0
-    ? []
-    : [{ id: "dropSent", name, note: `${dropCommands.length} still in flight`, perform }];
+  const [first, ...extraCommands] = dropCommands;
+  if (first === undefined) return [];
+  const perform = (services: AppServices): Promise<unknown> =>
+    dispatchCommand(services, first, { extraCommands, name });
+  return [{ id: "dropSent", name, note: `${dropCommands.length} still in flight`, perform }];
 }
 
 /** Retries the command every frame until a message is in flight. While paused, it only tries once. */
 async function applyToNextMessage(services: AppServices, command: NextMessage): Promise<void> {
   const { frames, store } = services;
-  const submit = () => notifyOnError(services, () => tryCommand(services, command));
+  const submit = () => tryCommand(services, command);
   let outcome = await submit();
   for (
     let attempts = 1;
@@ -134,7 +134,7 @@ async function applyToNextMessage(services: AppServices, command: NextMessage): 
   if (outcome?.isAccepted === false) store.getState().notify(outcome.problem.message);
 }
 
-function foundNoMessage(outcome: Awaited<ReturnType<AppServices["session"]["command"]>> | undefined): boolean {
+function foundNoMessage(outcome: CommandOutcome | undefined): boolean {
   return outcome?.isAccepted === false && outcome.problem.field === "flight";
 }
 

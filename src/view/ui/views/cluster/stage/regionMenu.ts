@@ -2,8 +2,8 @@
 
 import { electsLeader, hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, Region } from "../../../../../model/protocol/config/config.ts";
-import { getLatestState } from "../../../../controllers/dispatchCommand.ts";
-import { dispatchTogether } from "../../../../controllers/dispatchTogether.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../../controllers/intentions/intention.ts";
 import {
   assessClusterHealth,
   canVote,
@@ -93,8 +93,11 @@ export function buildRegionMenu(regionName: string, state: ViewState): readonly 
     ACTIONS.map(({ list, unavailableReason, ...entry }) => ({
       ...entry,
       unavailableReason: list(state, region).length === 0 ? unavailableReason : undefined,
-      perform: (services) =>
-        dispatchTogether(services, list(getLatestState(services), region), { name: `${entry.name} ${regionName}` }),
+      perform: intention(async (turn) => {
+        const [first, ...extraCommands] = list(turn.store.getState(), region);
+        if (first === undefined) turn.refuse(unavailableReason);
+        else await dispatchCommand(turn, first, { extraCommands, name: `${entry.name} ${regionName}` });
+      }),
     })),
   ];
 }

@@ -1,6 +1,8 @@
 /** "Time out now", for a replica's menu, its inspector and the command palette. */
 
+import type { ReplicaId } from "../../../../../base/ids.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../../controllers/intentions/intention.ts";
 import { endScriptedElections } from "../../../../controllers/replication/undoTimeouts.ts";
 import { takeStep } from "../../../../controllers/steps/steps.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
@@ -17,16 +19,18 @@ function explainBlockedTimer(replica: ReplicaSummary): string | undefined {
   return isVotingMember(replica) ? undefined : "Only a voter can start an election.";
 }
 
+export const timeOutReplica = intention(async (turn, replicaId: ReplicaId) => {
+  await endScriptedElections(turn);
+  const isAccepted = await dispatchCommand(turn, { kind: "timeOut", replicaId });
+  // The timer fires in a later event of this instant, which a paused run would not show.
+  if (isAccepted && !turn.store.getState().isPlaying) await takeStep(turn, "next", { commandTarget: replicaId });
+});
+
 export function timeOutEntry(replica: ReplicaSummary, state: ViewState): MenuEntry {
   return {
     id: "timeOut",
     name: "Time out now",
-    perform: async (services) => {
-      await endScriptedElections(services);
-      const isAccepted = await dispatchCommand(services, { kind: "timeOut", replicaId: replica.replicaId });
-      // The timer fires in a later event of this instant, which a paused run would not show.
-      if (isAccepted) await takeStep(services, "next", { commandTarget: replica.replicaId }, { onlyIfPaused: true });
-    },
+    perform: (services) => timeOutReplica(services, replica.replicaId),
     unavailableReason: selectUnsupportedReason(state, "timeOut") ?? explainBlockedTimer(replica),
   };
 }

@@ -3,7 +3,8 @@
 import { type ReactNode, useCallback, useRef, useState, useSyncExternalStore } from "react";
 import { nameOf, type ReplicaId } from "../../../../../base/ids.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import { dispatchCommand, getLatestState } from "../../../../controllers/dispatchCommand.ts";
+import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../../controllers/intentions/intention.ts";
 import { undoTimeouts } from "../../../../controllers/replication/undoTimeouts.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
 import { selectRuleBadge } from "../../../../narration/settingBadges.ts";
@@ -12,7 +13,7 @@ import { Button } from "../../../shared/controls/Button.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useEqualViewState, useServices, useViewState } from "../../../shared/hooks/appContext.ts";
-import { timeOutEntry } from "../../cluster/stage/timeOutEntry.ts";
+import { timeOutReplica } from "../../cluster/stage/timeOutEntry.ts";
 import { canPredict } from "./canPredict.ts";
 import { selectCandidateIds } from "./exerciseState.ts";
 import type { PredictionDialogProps } from "./PredictionDialog.tsx";
@@ -40,6 +41,11 @@ function VotesButton({ onChoose }: Pick<PredictionDialogProps, "onChoose">): Rea
   ) : null;
 }
 
+const pauseAndTimeOut = intention(async (turn, candidateId: ReplicaId) => {
+  await turn.run.pause();
+  await timeOutReplica(turn, candidateId);
+});
+
 export function CandidateBar(): ReactNode {
   const services = useServices();
   const candidateIds = useEqualViewState(selectCandidateIds);
@@ -50,10 +56,7 @@ export function CandidateBar(): ReactNode {
   const runId = useViewState((state) => state.runId);
   const group = useRef<HTMLFieldSetElement>(null);
   const choose = async (candidateId: ReplicaId): Promise<void> => {
-    await services.session.pause();
-    const state = getLatestState(services);
-    const replica = state.replicas.find(({ replicaId }) => replicaId === candidateId);
-    if (replica !== undefined) await timeOutEntry(replica, state).perform?.(services);
+    await pauseAndTimeOut(services, candidateId);
     // The step buttons may be in a side panel.
     document.querySelector<HTMLElement>('.step-buttons > [data-kind="main"]')?.focus();
   };
@@ -61,8 +64,7 @@ export function CandidateBar(): ReactNode {
     group.current?.focus();
     void undoTimeouts(services);
   };
-  const turnTimersOn = () =>
-    dispatchCommand(services, { kind: "setElectionTimers", electionTimers: undefined }, { resume: "always" });
+  const turnTimersOn = () => dispatchCommand(services, { kind: "setElectionTimers", electionTimers: undefined });
   return (
     <fieldset
       className="candidate-bar row wrap gap-1 min-w-0 no-focus-ring"

@@ -3,7 +3,7 @@
 import { type ReactNode, useCallback } from "react";
 import { type Address, isClient, isReplica } from "../../../../../../base/ids.ts";
 import type { Item } from "../../../../../../model/protocol/item.ts";
-import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../../../model/protocol/session.ts";
 import { shardName } from "../../../../../../model/protocol/shards/shards.ts";
 import { displayName } from "../../../../../names/shownNames.ts";
 import { describeMissingPrice, getProductStatus } from "../../../../../store/search/recommendations.ts";
@@ -33,7 +33,7 @@ export function ProductDetails({ product, drawnItem }: ProductDetailsProps): Rea
   const { choices, source, prediction, replica } = usePreviewSource();
   const { values } = product.embedding;
   // One extra result, because the nearest neighbour is the product itself.
-  const search = useCallback((session: ClusterSession) => session.query("search", values, k + 1), [values, k]);
+  const search = useCallback((session: SessionReader) => session.query("search", values, k + 1), [values, k]);
   const { answer, problem } = useRunQuery(search, { intervalMs: POLL_INTERVAL_MS });
   const comparison = useClientComparison(answer, prediction?.replicaId);
   const chooseSource = (value: string): void => {

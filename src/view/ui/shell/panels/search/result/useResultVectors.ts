@@ -2,7 +2,7 @@
 import { useCallback } from "react";
 import { compareVersions, type Item, type Version } from "../../../../../../model/protocol/item.ts";
 import type { ResultVectors } from "../../../../../../model/protocol/search/resultVectors.ts";
-import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
+import type { SessionReader } from "../../../../../../model/protocol/session.ts";
 import type { PreviewContext } from "../../../../../narration/search/previewStories.ts";
 import type { ResultPosition } from "../../../../../narration/search/resultExplanation.ts";
 import { selectSentSearch } from "../../../../../store/search/searchPanel.ts";
@@ -80,7 +80,7 @@ export function useResultVectors(item: Item | undefined): RunQueryResult<ListedV
   const preview = useSearchPreview((state) => state.answeredQuery.vector === query);
   const listing = useEqualViewState((state) => item && selectListing(state, item, preview));
   const fetchVectors = useCallback(
-    async (session: ClusterSession) => {
+    async (session: SessionReader) => {
       if (query === undefined || listing === undefined) return undefined;
       return {
         listing,
