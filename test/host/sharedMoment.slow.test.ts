@@ -1,5 +1,6 @@
 // Every point within one instant keeps its run hash in a link, a saved run and a file.
 import { describe, expect, it } from "vitest";
+import { assertDefined } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
@@ -8,7 +9,7 @@ import { createPausedRunContent, type RunContent } from "../../src/data/link/run
 import { contentFromLink, contentToShare } from "../../src/data/link/sharing.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { runToScenarioText } from "../../src/view/ui/files/scenarios/scenarioFiles.ts";
-import { openRunContent, pauseAndCaptureRun } from "../../src/view/ui/shell/share/runContent.ts";
+import { captureRunInTurn, openRunContent } from "../../src/view/ui/shell/share/runContent.ts";
 import { isLongSuite } from "../support/cases.ts";
 import { compileInputs, compileRun } from "../support/compileInputs.ts";
 import { createHeadlessPage, type HeadlessPage } from "../support/headlessPage.ts";
@@ -20,12 +21,12 @@ const SHARDS = { shards: { count: 2, machines: 3 } };
 const toFile = (content: RunContent): object => JSON.parse(runToScenarioText(contentToShare(content), "A run"));
 
 async function expectExact(here: HeadlessPage, there: HeadlessPage): Promise<RunContent> {
-  const { content } = await pauseAndCaptureRun(here);
+  const content = assertDefined(await captureRunInTurn(here), "the run");
   const link = contentFromLink(roundTripDocument(contentToShare(content)));
   const saved = roundTripDocument({ ...content, furthestAt: seconds(1) });
   for (const opened of [link, saved]) {
     expect(await openRunContent(there, opened, false)).toEqual({ isOpen: true, history: "same" });
-    expect((await pauseAndCaptureRun(there)).content.moment).toEqual(content.moment);
+    expect((await captureRunInTurn(there))?.moment).toEqual(content.moment);
   }
   const scenario = compileRun(toFile(content));
   expect(runScenario(scenario).report.runHash, "sim").toBe(content.moment.hash);

@@ -6,6 +6,7 @@ import { micros } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
 import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
+import { IntentionQueue } from "../../../src/view/controllers/intentions/intentionQueue.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { buildReplicaMenu } from "../../../src/view/ui/views/cluster/stage/replicaMenu.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
@@ -26,10 +27,12 @@ async function choose(walk: ItemWalk, name: string): Promise<void> {
     .flat()
     .find((candidate) => candidate.name === name);
   const openComparison = () => expect.unreachable("Nothing is compared here.");
+  // The walk fills the store itself.
+  const intentions = new IntentionQueue(session, store, { refresh: async () => undefined });
   await assertDefined(
     entry?.perform,
     name,
-  )({ ...inlineServices, session, store, frames: new FrameSource(), openComparison });
+  )({ ...inlineServices, session, store, intentions, frames: new FrameSource(), openComparison });
   await walk.look();
 }
 

@@ -5,6 +5,8 @@ import { SerialQueue } from "../../../src/base/serialQueue.ts";
 import { tryCommand } from "../../../src/view/controllers/dispatchCommand.ts";
 import { sendItemRequest } from "../../../src/view/controllers/following/itemRequests.ts";
 import { undoRun } from "../../../src/view/controllers/runLifecycle.ts";
+import { takeStep } from "../../../src/view/controllers/steps/steps.ts";
+import { playRun } from "../../../src/view/controllers/timeline/playback.ts";
 import { replayWithSetting } from "../../../src/view/ui/shell/panels/settings/replayWithSetting.ts";
 import { timeOutEntry } from "../../../src/view/ui/views/cluster/stage/timeOutEntry.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
@@ -34,7 +36,7 @@ async function createBusyPage() {
 const read = (page: HeadlessPage, client: number) =>
   sendItemRequest(page, { kind: "read", client: clientId(client), id: "p-001" });
 
-it("sends a quick second request only after the first one's step, during which it would be refused", async () => {
+it("sends a quick second request only after the first one's step", async () => {
   const page = await createWritingPage();
   const [command, seekStep] = [vi.spyOn(page.session, "command"), vi.spyOn(page.session, "seekStep")];
   expect(await Promise.all([read(page, 1), read(page, 2)])).toEqual([true, true]);
@@ -60,15 +62,14 @@ describe("a command whose answer has not arrived yet", () => {
     expect(await listCommands(page)).toMatchObject([{ rule: "checksum" }, { rule: "persistLog" }]);
   });
 
-  it("is either kept or refused if it follows a setting that replays the run", async () => {
+  it("is kept if it follows a setting that replays the run", async () => {
     const page = await createBusyPage();
     const inputs = vi.spyOn(page.session, "inputs");
     const replaying = replay(page);
     while (inputs.mock.calls.length === 0) await Promise.resolve();
-    const [{ isAccepted }] = await Promise.all([turnOff(page, "checksum"), replaying]);
+    await Promise.all([turnOff(page, "checksum"), replaying]);
     expect((await page.session.inputs()).inputs.config.cluster.entriesPerMessage).toBe(1);
-    // On a slow machine the replay takes several slices, during which commands are refused.
-    expect(await listCommands(page)).toMatchObject(isAccepted ? [{ rule: "checksum" }] : []);
+    expect(await listCommands(page)).toMatchObject([{ rule: "checksum" }]);
   });
 
   it("stays when the next command is undone", async () => {
@@ -81,7 +82,6 @@ describe("a command whose answer has not arrived yet", () => {
 
 describe("Play", () => {
   async function timeOutFollower(page: HeadlessPage) {
-    await vi.waitFor(() => expect(page.store.getState().replicas).toHaveLength(3));
     const state = page.store.getState();
     const follower = assertDefined(
       state.replicas.find(({ role }) => role === "follower"),
@@ -95,17 +95,15 @@ describe("Play", () => {
     ["a request", (page: HeadlessPage) => read(page, 1)],
   ])("is not overruled by the step that shows %s", async (_, act) => {
     const page = await createWritingPage();
-    const command = page.session.command.bind(page.session);
-    page.session.command = async (...args) => (await Promise.all([command(...args), page.session.play()]))[0];
-    await act(page);
+    await vi.waitFor(() => expect(page.store.getState().replicas).toHaveLength(3));
+    await Promise.all([act(page), playRun(page)]);
     expect((await page.session.inputs()).inputs.commands).toHaveLength(1);
     expect((await page.session.pull()).isPlaying).toBe(true);
   });
 
   it("is not overruled by an earlier step", async () => {
-    const { session } = await createHeadlessPage();
-    const [result] = await Promise.all([session.seekStep("next", { shard: 0 }), session.play()]);
-    expect(result).toBe("given up");
-    expect((await session.pull()).isPlaying).toBe(true);
+    const page = await createHeadlessPage();
+    await Promise.all([takeStep(page, "next"), playRun(page)]);
+    expect((await page.session.pull()).isPlaying).toBe(true);
   });
 });

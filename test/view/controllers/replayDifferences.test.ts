@@ -1,6 +1,5 @@
 // A replay opens without a second simulation, loses no command, and tells the user of each action that it skips.
 import { expect, it, vi } from "vitest";
-import { assertDefined } from "../../../src/base/assert.ts";
 import { clientId } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { findPhoneOrders } from "../../../src/data/classroom/phoneOrders.ts";
@@ -9,7 +8,6 @@ import { tryCommand } from "../../../src/view/controllers/dispatchCommand.ts";
 import { setReplicationMode } from "../../../src/view/controllers/replication/replicationMode.ts";
 import { undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { toggleSharding } from "../../../src/view/controllers/shards/shardSettings.ts";
-import { waitForFreshFrame } from "../../../src/view/store/waitForFrame.ts";
 import { replayWithSetting } from "../../../src/view/ui/shell/panels/settings/replayWithSetting.ts";
 import { submitPhoneOrders } from "../../../src/view/ui/teaching/presenter/phoneOrders.ts";
 import { loadBuiltInPuzzle } from "../../../src/view/ui/teaching/puzzle/puzzleLoading.ts";
@@ -22,7 +20,7 @@ async function openPage(inputs: RunInputs, at: Micros): Promise<HeadlessPage> {
   const page = await createHeadlessPage();
   await page.session.open(inputs, at);
   // The first query loads its code and calls itself again, which a spy would count twice.
-  await Promise.all([page.session.query("progress"), waitForFreshFrame(page.frames)]);
+  await Promise.all([page.session.query("progress"), page.feed.refresh()]);
   return page;
 }
 
@@ -33,15 +31,14 @@ const SLOW_ELECTIONS = { electionTimeout: { min: seconds(4), max: seconds(5) } }
 const slowElections = (page: HeadlessPage) => replayWithSetting(page, SLOW_ELECTIONS, "long timeouts");
 const changeHeartbeats = (page: HeadlessPage) => replayWithSetting(page, { heartbeatInterval: millis(30) }, "beats");
 
-/** Calls `during` in each adaptation, and returns the time up to which each one simulates. */
-function watchAdaptations(page: HeadlessPage, during: () => Promise<unknown> = async () => undefined): Micros[] {
+/** Returns the time up to which each adaptation simulates. */
+function watchAdaptations(page: HeadlessPage): Micros[] {
   const { query } = page.session;
   const ends: Micros[] = [];
   const watched: QueryRun = async (name, ...args) => {
     const answer = await query(name, ...args);
     if (typeof answer === "object" && answer !== null && "differences" in answer && "inputs" in answer) {
       ends.push(answer.inputs.commands.at(-1)?.at ?? ZERO);
-      await during();
     }
     return answer;
   };
@@ -61,12 +58,8 @@ it("adapts once, up to the last message, and keeps the commands that arrive mean
   const { inputs, faultAt } = buildDroppedCopies(47, 0);
   const page = await openPage(inputs, STORY_END);
   const read = { kind: "read", client: clientId(2), id: "p-001" } as const;
-  const ends = watchAdaptations(page, async () => {
-    if (ends.length > 5) return;
-    await tryCommand(page, read);
-    await submitPhoneOrders(page, new Map([[1, 0]]), assertDefined(page.frames.latest, "a frame"));
-  });
-  await changeHeartbeats(page);
+  const ends = watchAdaptations(page);
+  await Promise.all([changeHeartbeats(page), tryCommand(page, read), submitPhoneOrders(page, new Map([[1, 0]]))]);
   const { inputs: replay } = await page.session.inputs();
   expect(ends).toEqual([faultAt]);
   expect(replay.config.cluster.heartbeatInterval).toBe(millis(30));
@@ -98,7 +91,7 @@ it("stops watching a replay that is undone", async () => {
   await slowElections(page);
   await undoRun(page);
   await page.session.runTo(seconds(3.5));
-  await waitForFreshFrame(page.frames);
+  await page.feed.refresh();
   expect(readNotice(page)).toMatch(/^Undone/);
 });
 

@@ -16,7 +16,7 @@ import { createHeadlessPage } from "../../support/headlessPage.ts";
 import { loadFaq } from "../../support/loadFaq.ts";
 import { readVectorTable, sampleJsonLines } from "../../support/sampleVectorFiles.ts";
 
-it("opens the default run, and undo restores the previous run and speed", async () => {
+it("opens the default run paused, and undo restores the previous run and speed", async () => {
   const page = await createHeadlessPage();
   const { config, ...rest } = defaultInputs();
   const five = { ...config, seed: 9, cluster: { ...config.cluster, replicaCount: 5 } };
@@ -31,7 +31,8 @@ it("opens the default run, and undo restores the previous run and speed", async 
   const open = await page.session.inputs();
   expect(open.inputs).toEqual(defaultInputs());
   expect(open.at).toBeGreaterThanOrEqual(FIRST_RUN_START_TIME);
-  await vi.waitFor(() => expect(page.store.getState().isPlaying).toBe(true));
+  expect(page.store.getState().isPlaying).toBe(false);
+  await page.session.play();
   await undoRun(page);
   expect((await page.session.inputs()).inputs.config).toEqual(five);
   await speed(3);

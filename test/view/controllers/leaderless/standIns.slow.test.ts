@@ -1,5 +1,6 @@
 // What each change of the cluster does to a run with stand-ins.
 import { expect, it, vi } from "vitest";
+import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { PRESETS } from "../../../../src/data/databases/presets.ts";
@@ -8,7 +9,7 @@ import { roundTripsExactly } from "../../../../src/data/link/runDocument.ts";
 import { inputsDigest, runToScenario, scenarioToInputs } from "../../../../src/data/scenarios/exportScenario.ts";
 import { configOfSetup } from "../../../../src/drill/clusterSetup.ts";
 import { FEATURES, STAND_IN_CONFLICTS } from "../../../../src/model/protocol/config/featureTable.ts";
-import { readOpenSetup } from "../../../../src/view/controllers/config/openCluster.ts";
+import { readOpenCluster } from "../../../../src/view/controllers/config/openCluster.ts";
 import { startPreset } from "../../../../src/view/controllers/config/startPreset.ts";
 import { dispatchCommand } from "../../../../src/view/controllers/dispatchCommand.ts";
 import { changeLeaderlessSettings } from "../../../../src/view/controllers/leaderless/leaderlessSettings.ts";
@@ -110,7 +111,7 @@ it("refuses sharding, and drops the stand-ins for a preset", async () => {
 });
 
 it("names the stand-ins among what the cluster form drops for shards, zones, a leader or a database", async () => {
-  const initial = await readOpenSetup((await openStandIns()).page);
+  const initial = assertDefined(await readOpenCluster((await openStandIns()).page), "the cluster").setup;
   const changes = [
     { editedTexts: { shards: "3" } },
     { editedTexts: { zones: "3" } },

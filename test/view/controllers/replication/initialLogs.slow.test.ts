@@ -22,7 +22,7 @@ import {
 } from "../../../../src/view/controllers/runLifecycle.ts";
 import { toggleSharding } from "../../../../src/view/controllers/shards/shardSettings.ts";
 import { stepReplicaCount } from "../../../../src/view/ui/shared/clusterForm/startCluster.ts";
-import { openRunContent, pauseAndCaptureRun } from "../../../../src/view/ui/shell/share/runContent.ts";
+import { captureRunInTurn, openRunContent } from "../../../../src/view/ui/shell/share/runContent.ts";
 import { describeOmittedActions } from "../../../../src/view/ui/views/compare/omittedActions.ts";
 import { compileInputs } from "../../../support/compileInputs.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../support/headlessPage.ts";
@@ -50,7 +50,7 @@ async function openExercise() {
 const readCluster = async ({ session }: HeadlessPage) => (await session.inputs()).inputs.config.cluster;
 
 async function reopenLink(page: HeadlessPage) {
-  const link = readLink(linkFragment((await pauseAndCaptureRun(page)).content));
+  const link = readLink(linkFragment(assertDefined(await captureRunInTurn(page), "the run")));
   if (!link.ok) throw new Error(link.problem);
   const other = await createHeadlessPage();
   expect(await openRunContent(other, link.content, true)).toEqual({ isOpen: true, history: "same" });

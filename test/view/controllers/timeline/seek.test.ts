@@ -1,48 +1,14 @@
-// Coalescing seeks, and navigating between key events.
+// Navigating between key events.
 import { describe, expect, it, vi } from "vitest";
 import { replicaId, term } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import type { SeekDestination } from "../../../../src/model/protocol/session.ts";
 import { returnToLive, showViolation } from "../../../../src/view/controllers/guarantees/showViolation.ts";
-import { runToNextEvent, SeekCoalescer, seekTo, stepBack } from "../../../../src/view/controllers/timeline/seek.ts";
+import { playRun } from "../../../../src/view/controllers/timeline/playback.ts";
+import { runToNextEvent, seekTo, stepBack } from "../../../../src/view/controllers/timeline/seek.ts";
 import { findNextKeyEvent, findPreviousKeyEvent } from "../../../../src/view/store/events/keyEvents.ts";
 import type { AppServices } from "../../../../src/view/ui/shared/hooks/appContext.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { acknowledged, clientEvent, done, replicaEvent } from "../../store/eventFixtures.ts";
-
-function aSlowSession() {
-  const sought: SeekDestination[] = [];
-  const arrive: (() => void)[] = [];
-  const seek = (to: SeekDestination) => {
-    sought.push(to);
-    return new Promise<boolean>((resolve) => arrive.push(() => resolve(true)));
-  };
-  return { sought, arrive, seeker: new SeekCoalescer({ seek }) };
-}
-
-describe("seeking while dragging", () => {
-  it("skips requests that are superseded during a seek", async () => {
-    const { sought, arrive, seeker } = aSlowSession();
-    const all = [10, 20, 30, 40].map((at) => seeker.to(seconds(at)));
-    expect(sought).toEqual([seconds(10)]);
-    arrive[0]?.();
-    await vi.waitFor(() => expect(sought).toEqual([seconds(10), seconds(40)]));
-    arrive[1]?.();
-    await Promise.all(all);
-    void seeker.to(seconds(5));
-    expect(sought).toHaveLength(3);
-  });
-
-  it("does not wait for a slow seek", async () => {
-    const { sought, seeker } = aSlowSession();
-    const clock = vi.spyOn(performance, "now").mockReturnValue(0);
-    void seeker.to(seconds(3_600));
-    clock.mockReturnValue(500);
-    void seeker.to(seconds(7));
-    expect(sought).toEqual([seconds(3_600), seconds(7)]);
-    clock.mockRestore();
-  });
-});
 
 describe("key events", () => {
   const election = replicaEvent(replicaId(2), { kind: "electionStarted", term: term(2), preVote: false }, seconds(7));
@@ -79,7 +45,7 @@ describe("a notification about one point in time", () => {
     sequence: 1,
     message: "",
   } as const;
-  const ways: Readonly<Record<string, (services: AppServices) => Promise<void>>> = {
+  const ways: Readonly<Record<string, (services: AppServices) => Promise<unknown>>> = {
     "going to an instant": (services) => seekTo(services, seconds(1)),
     "a step back": stepBack,
     "going to the next commit": (services) => runToNextEvent(services, "commit"),
@@ -100,16 +66,20 @@ describe("a notification about one point in time", () => {
 it("keeps a presented run playing when no further event is found", async () => {
   const page = await createHeadlessPage();
   const seek = vi.spyOn(page.session, "seekNext").mockResolvedValue("nothing");
+  await playRun(page);
   const play = vi.spyOn(page.session, "play");
-  page.store.patchState({ isPlaying: true });
   await runToNextEvent(page, "turn");
   expect(play).not.toHaveBeenCalled();
-  page.store.patchState({ isPlaying: true, isPresenting: true });
-  await runToNextEvent(page, "turn");
-  expect(play).toHaveBeenCalledOnce();
+  page.store.patchState({ isPresenting: true });
+  await Promise.all([runToNextEvent(page, "turn"), runToNextEvent(page, "turn")]);
+  // The second press does not repeat the search.
+  expect([seek.mock.calls.length, play.mock.calls.length]).toEqual([2, 2]);
   // An event that a scenario has planned for later is still found.
-  const { extent } = page.store.getState();
-  page.store.patchState({ isPresenting: true, extent: { ...extent, scriptEnd: seconds(3_000) } });
+  const { config } = (await page.session.inputs()).inputs;
+  await page.session.open(
+    { config, commands: [{ at: seconds(3_000), command: { kind: "heal" }, script: true }] },
+    seconds(2),
+  );
   await runToNextEvent(page, "turn");
   const [whole = 0, short = 0, planned = 0] = seek.mock.calls.map(([, until]) => until);
   expect(short).toBeLessThan(whole);
