@@ -19,6 +19,7 @@ import {
   kindComparisonViolations,
   type Layer,
   purityViolations,
+  queueBypassViolations,
   quorumArithmeticViolations,
   sizeQueryViolations,
   stateWriterViolations,
@@ -482,6 +483,10 @@ describe("the source", () => {
     expect(createViewStore()).not.toHaveProperty("setState");
   });
 
+  it("changes the run only through the queue of intentions", () => {
+    expectNone(sources.flatMap(({ file, text }) => queueBypassViolations(file, text)));
+  });
+
   it("overrules the type checker nowhere", () => {
     expectNone(sources.flatMap(({ file, text }) => escapeViolations(file, text)));
   });
@@ -802,6 +807,16 @@ describe("the rule against other writers of the state", () => {
     expect(stateWriterViolations("view/controllers/storyActions.ts", text)).toHaveLength(1);
     expect(stateWriterViolations("view/store/applyFrame.ts", text)).toEqual([]);
   });
+});
+
+describe("the rule against bypassing the intentions", () => {
+  it.each(["let session: ClusterSession;", "new SerialQueue();", "store.getState().recordChange(step);"])(
+    "sees %s",
+    (text) => {
+      expect(queueBypassViolations("view/controllers/storyActions.ts", text)).toHaveLength(1);
+      expect(queueBypassViolations("view/controllers/intentions/runTransaction.ts", text)).toEqual([]);
+    },
+  );
 });
 
 describe("the rule of the three windows", () => {

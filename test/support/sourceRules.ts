@@ -216,6 +216,20 @@ export function stateWriterViolations(file: string, text: string): Violation[] {
   );
 }
 
+/** The files that receive the whole session: its owner, and those that hand it over or only pull its frames. */
+const SESSION_HOLDERS =
+  /^view\/(controllers\/intentions\/|store\/frameFeed|ui\/shell\/mountPage|ui\/shared\/startup\/startupFrames)/;
+
+/** Reports view code that could change the run or its undo history outside the queue of intentions. */
+export function queueBypassViolations(file: string, text: string): Violation[] {
+  if (!file.startsWith("view/") || SESSION_HOLDERS.test(file)) return [];
+  const rule = "only an intention's transaction changes the run and its history";
+  const bypasses = /\b(ClusterSession|SerialQueue)\b|\.(record(Change|Command|RunOpened|Undo|Redo)|enterBranch)\(/g;
+  return [...text.matchAll(bypasses)].map(({ 0: name, index }) =>
+    violation(file, { name, line: text.slice(0, index).split("\n").length }, rule),
+  );
+}
+
 /** Reports per-test timeouts. They fail on a busy machine, and catch nothing that the shared timeout misses. */
 export function customTimeoutViolations(file: string, text: string): Violation[] {
   const rule = "no test has a limit of its own: test/support/timeouts.ts has the limits of all";

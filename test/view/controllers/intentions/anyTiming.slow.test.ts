@@ -148,7 +148,7 @@ it("does not depend on the times of the inputs and of the worker's calls", async
       expect(expected.playback.isPlaying).toBe(false);
       expect(await perform(names, NO_DEATH, delays)).toEqual(expected);
     }),
-    { numRuns: caseCount(300, 8) },
+    { numRuns: caseCount(300, 20) },
   );
 });
 
@@ -161,7 +161,7 @@ it("does not depend on them either if the worker dies in the middle", async () =
       expect(expected.hasFailed).toBe(false);
       expect(await perform(names, fatalChange, delays)).toEqual(expected);
     }),
-    { numRuns: caseCount(300, 6) },
+    { numRuns: caseCount(300, 15) },
   );
 });
 

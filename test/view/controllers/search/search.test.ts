@@ -8,9 +8,9 @@ import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { shardedTestConfig } from "../../../support/shardedClusters.ts";
 
 it.each([
-  ["leaves a run without shards paused", defaultRun(7), 0],
-  ["resumes a paused run with shards", shardedTestConfig(7), 1],
-])("sends the search, and %s", async (_, config, resumptions) => {
+  ["without shards", defaultRun(7)],
+  ["with shards", shardedTestConfig(7)],
+])("sends the search, and leaves a run %s paused", async (_, config) => {
   const page = await createHeadlessPage();
   const { session, store } = page;
   await session.open(createRunInputs(config), seconds(1));
@@ -20,5 +20,5 @@ it.each([
   page.store.getState().chooseQuery({ ...store.getState().query, vector });
   await sendSearch(page);
   expect((await session.inputs()).inputs.commands).toMatchObject([{ command: { kind: "search" } }]);
-  expect(play).toHaveBeenCalledTimes(resumptions);
+  expect(play).not.toHaveBeenCalled();
 });
