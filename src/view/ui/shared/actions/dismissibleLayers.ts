@@ -2,6 +2,7 @@
 
 import { showDrill } from "../../../controllers/drillNavigation.ts";
 import { returnToLive } from "../../../controllers/guarantees/showViolation.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import type { AppServices } from "../../../controllers/services.ts";
@@ -50,9 +51,9 @@ function closeLayer(services: AppServices, layer: Layer): unknown {
   }
 }
 
-async function leaveSandbox(services: AppServices): Promise<void> {
-  await (await import("../../../controllers/lessons/lessonPlayback.ts")).leaveSandbox(services);
-}
+const leaveSandbox = intention(async (turn) =>
+  (await import("../../../controllers/lessons/lessonPlayback.ts")).leaveSandbox(turn),
+);
 
 /** The topmost first. */
 function listDismissals(state: ViewState): readonly Dismissal[] {

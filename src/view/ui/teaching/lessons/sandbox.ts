@@ -263,20 +263,28 @@ function isActionKey(key: string): key is keyof typeof SANDBOX_ACTIONS {
 /** The global shortcuts that inject or heal faults. */
 const FAULT_KEYS: ReadonlySet<string> = new Set(["k", "p", "h", "g"]);
 
+const KEY_DISABLED_NOTICE = "This key is disabled during a lesson. Press X to experiment.";
+
+/** An earlier X may still be waiting, so only the key's turn tells whether the sandbox is open. */
+const pressSandboxKey = intention(
+  async (turn, key: string): Promise<void> => {
+    const isExploring = isExploringLesson(turn.store.getState());
+    if (!isActionKey(key)) await (isExploring ? leaveSandbox(turn) : openSandbox(turn));
+    else if (isExploring) await SANDBOX_ACTIONS[key](turn);
+    else turn.refuse(KEY_DISABLED_NOTICE);
+  },
+  { isBlind: true },
+);
+
 /** Handles sandbox shortcuts, and blocks fault shortcuts during a lesson. Returns true if the key was consumed. */
 export function handleSandboxKey(services: AppServices, key: string): boolean {
   const state = services.store.getState();
   // A lesson's run opens before its first step appears, and must not be changed in between.
   if (isLessonLoading(state)) return key === "x" || FAULT_KEYS.has(key) || isActionKey(key);
-  if (isExploringLesson(state)) {
-    if (key === "x") void leaveSandbox(services);
-    else if (isActionKey(key)) void SANDBOX_ACTIONS[key](services);
-    else return false;
-    return true;
-  }
-  if (selectLessonProgress(state) === undefined) return false;
-  if (key === "x") void openSandbox(services);
-  else if (FAULT_KEYS.has(key)) state.notify("This key is disabled during a lesson. Press X to experiment.");
+  const isExploring = isExploringLesson(state);
+  if (!isExploring && selectLessonProgress(state) === undefined) return false;
+  if (key === "x" || key === "k" || (isExploring && isActionKey(key))) void pressSandboxKey(services, key);
+  else if (!isExploring && FAULT_KEYS.has(key)) state.notify(KEY_DISABLED_NOTICE);
   else return false;
   return true;
 }

@@ -11,6 +11,7 @@ import {
   playLesson,
   syncLessonWithRun,
 } from "../../../../../src/view/controllers/lessons/lessonPlayback.ts";
+import { playRun } from "../../../../../src/view/controllers/timeline/playback.ts";
 import { planPlaybackToStop, selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
@@ -23,7 +24,6 @@ import {
   getOpenSandbox,
   handleSandboxKey,
   openSandbox,
-  playOnFirstCommand,
   startClientWrites,
   tryGuess,
   tryLessonSuggestion,
@@ -72,8 +72,9 @@ it("blocks fault shortcuts during a question, and allows them after X", async ()
 
   handleSandboxKey(page, "x");
   await vi.waitFor(() => expect(getOpenSandbox(page.store.getState())).toBeDefined());
-  onTestFinished(playOnFirstCommand(page));
-  handleSandboxKey(page, "k");
+  await page.intentions.track(() => handleSandboxKey(page, "k"));
+  expect(page.store.getState().isPlaying).toBe(false);
+  await playRun(page);
   await vi.waitFor(() => expect(leaders(page).length).toBeGreaterThan(1));
 
   handleSandboxKey(page, "x");
@@ -84,12 +85,21 @@ it("blocks fault shortcuts during a question, and allows them after X", async ()
   await vi.waitFor(() => expect(play(page)).toMatchObject({ step: "answered", guesses: [undefined, 1, undefined] }));
 });
 
+it("applies K and a second X in order when they follow X at once", async () => {
+  const page = await playedTo("one-write", "asking");
+  const command = vi.spyOn(page.session, "command");
+  await page.intentions.track(() => {
+    for (const key of ["x", "k", "x"]) handleSandboxKey(page, key);
+  });
+  expect(command).toHaveBeenCalledOnce();
+  expect(play(page)).toMatchObject({ step: "asking", isChanged: false });
+});
+
 it("starts idle clients writing, and shows the lesson again only once its run is back at the stop", async () => {
   const page = await playedTo("one-write", "over");
   const { session, store } = page;
   const own = store.getState().scenario?.inputs;
   await openSandbox(page);
-  onTestFinished(playOnFirstCommand(page));
   expect(areClientsIdle({ ...store.getState(), virtualNow: ZERO })).toBe(false);
   expect(areClientsIdle(store.getState())).toBe(true);
   await startClientWrites(page);
