@@ -11,22 +11,33 @@ import {
   type ScenarioOverrides,
 } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
+import type { AppServices } from "../../shared/hooks/appContext.ts";
+
+/** Resolves to the scenario, unless the file has an error or needs vectors first. */
+const openInTurn = intention(async (turn, text: string, name: string, choices: ScenarioOverrides) => {
+  const { notify, notifyUntilDismissed } = turn.store.getState();
+  await loadWordVectorsIfNeeded(text);
+  const result = parseScenarioRun(text, name, choices);
+  if (!("problem" in result)) {
+    await playLesson(turn, result);
+    // Readers of an embedded run cannot fix the file, so do not warn them.
+    const isShown = turn.store.getState().scenario === result && !isEmbedded(location.search);
+    if (isShown && result.warning !== undefined) notifyUntilDismissed(result.warning);
+    return result;
+  }
+  const resume = (data: ImportedDataset) => openScenario(turn, text, name, { ...choices, data });
+  if (result.requiredDataset === undefined) notify(result.problem);
+  else await openWithVectors(turn, { sourceName: `“${name}”`, data: result.requiredDataset, resume });
+  return undefined;
+});
 
 /** Opens the run in a scenario file, after asking for vectors that it needs. After an error the open run stays. */
-export const openScenario = intention(
-  async (turn, text: string, name: string, choices: ScenarioOverrides = {}): Promise<void> => {
-    const { notify, notifyUntilDismissed } = turn.store.getState();
-    await loadWordVectorsIfNeeded(text);
-    const result = parseScenarioRun(text, name, choices);
-    if (!("problem" in result)) {
-      await playLesson(turn, result);
-      // Readers of an embedded run cannot fix the file, so do not warn them.
-      const isShown = turn.store.getState().scenario === result && !isEmbedded(location.search);
-      if (isShown && result.warning !== undefined) notifyUntilDismissed(result.warning);
-      return notifyAboutOlderFile(turn, result);
-    }
-    if (result.requiredDataset === undefined) return notify(result.problem);
-    const resume = (data: ImportedDataset) => openScenario(turn, text, name, { ...choices, data });
-    await openWithVectors(turn, { sourceName: `“${name}”`, data: result.requiredDataset, resume });
-  },
-);
+export async function openScenario(
+  services: AppServices,
+  text: string,
+  name: string,
+  choices: ScenarioOverrides = {},
+): Promise<void> {
+  // The comparison replays the whole file, so it must not hold up the run or the next action.
+  await notifyAboutOlderFile(services, await openInTurn(services, text, name, choices));
+}

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../../src/base/assert.ts";
 import { ZERO } from "../../../../../src/base/units.ts";
 import { unpackFragment } from "../../../../../src/data/link/fragment.ts";
+import { undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";
 import { RunSaver } from "../../../../../src/view/ui/shell/share/runSaver.ts";
 import { openScenario } from "../../../../../src/view/ui/teaching/lessons/openScenario.ts";
@@ -57,6 +58,21 @@ describe("an exported file", () => {
   it("says that its history has changed, and still offers Undo", async () => {
     const notice = await noticeAfterOpening({ ...JSON.parse(changed.file), hash: changed.runHash });
     expect(notice).toMatchObject({ text: `Opened “old.json”. ${DIFFERS}`, action: "undo", isShownInFull: true });
+  });
+
+  it("lets the user act while its history is being compared", async () => {
+    let finish = (_hash: string): void => undefined;
+    const comparison = new Promise<string>((resolve) => (finish = resolve));
+    const page = { ...(await createHeadlessPage()), computeHashAt: () => comparison };
+    const opening = openScenario(
+      page,
+      JSON.stringify({ ...JSON.parse(changed.file), hash: changed.runHash }),
+      "old.json",
+    );
+    await undoRun(page);
+    expect(page.store.getState().redoRuns).toHaveLength(1);
+    finish(changed.runHash);
+    await opening;
   });
 
   it("says that it cannot be compared if it has no hash", async () => {
