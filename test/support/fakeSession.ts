@@ -91,7 +91,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
   open(inputs: RunInputs, to: SeekDestination): Promise<boolean> {
     const at = typeof to === "number" ? to : "at" in to ? to.at : micros("event" in to ? to.event : to.totalEvents);
     this.opened.push({ inputs, at });
-    this.show({ runId: this.#frame.runId + 1, config: inputs.config, virtualNow: at });
+    this.show({ runId: this.#frame.runId + 1, config: inputs.config, virtualNow: at, runError: undefined });
     return Promise.resolve(true);
   }
 
@@ -123,7 +123,8 @@ export class FakeSession implements ClusterSession, SessionActivity {
     this.#advance();
     const pulled = this.#frame;
     this.#frame = { ...pulled, events: [], lanes: [], recalls: [], writes: [], eventsOmitted: 0 };
-    return Promise.resolve(pulled);
+    // A failed run stands still, and the next run plays if the failed one did.
+    return Promise.resolve(pulled.runError === undefined ? pulled : { ...pulled, isPlaying: false });
   }
 
   command(command: UserCommand): Promise<CommandOutcome> {

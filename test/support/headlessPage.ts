@@ -19,6 +19,18 @@ export const fastClock: RealClock = {
   after: (delay, then) => systemClock.after(delay / CLOCK_SPEEDUP, then),
 };
 
+/** A clock that a test can put forward, as if a slow machine had stalled. */
+export function createStallingClock(): RealClock & { readonly stall: (durationMs: number) => void } {
+  let offsetMs = 0;
+  return {
+    now: () => systemClock.now() + offsetMs,
+    after: (delay, then) => systemClock.after(delay, then),
+    stall: (durationMs) => {
+      offsetMs += durationMs;
+    },
+  };
+}
+
 /** Starts with the default run, paused at two seconds. */
 export async function createHeadlessPage(clock = systemClock) {
   const session = new HostedSession({

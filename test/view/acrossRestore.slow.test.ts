@@ -28,7 +28,6 @@ import {
 import { convertRunToMode } from "../../src/view/store/leaderless/modeConversion.ts";
 import { getClientResults } from "../../src/view/store/search/clientResults.ts";
 import { convertToSharded } from "../../src/view/store/shards/shardConversion.ts";
-import { waitForFreshFrame } from "../../src/view/store/waitForFrame.ts";
 import { countOrderOutcomes } from "../../src/view/ui/teaching/presenter/customerStats.ts";
 import { summarizeCustomers } from "../../src/view/ui/teaching/presenter/customerText.ts";
 import { compileInputs } from "../support/compileInputs.ts";
@@ -189,7 +188,7 @@ it("compares the modes without counting discarded writes as lost", () => {
 it("says that a leaderless run skips the restore", async () => {
   const page = await createHeadlessPage();
   await page.session.open(markAllScripted(compileRestore()), seconds(4));
-  await waitForFreshFrame(page.frames);
+  await page.feed.refresh();
   await setReplicationMode(page, "leaderless");
   const expectNotice = (at: string) =>
     expect(page.store.getState().notice?.text).toContain(

@@ -356,8 +356,8 @@ describe("the partition panel", () => {
 describe("a failure", () => {
   const runError = { replicaId: r2, at: healthyTrio.virtualNow, seed: 7, message: "term 3 is not above 4", trace: [] };
 
-  it("names the replica, time and seed, and offers a restart", async () => {
-    const { user, session } = await renderApp({ frame: aFrame({ runError }) });
+  it.each([true, false])("names the replica, time and seed, and offers a restart (playing: %s)", async (isPlaying) => {
+    const { user, session, store } = await renderApp({ frame: aFrame({ runError, isPlaying }) });
     const banner = within(screen.getByRole("alert"));
     expect(banner.getByRole("heading", { name: /Replica r2 failed at simulated time 5.000 s/ })).toBeVisible();
     expect(banner.getByText("term 3 is not above 4")).toBeVisible();
@@ -365,7 +365,8 @@ describe("a failure", () => {
     await user.click(banner.getByRole("button", { name: "Restart run" }));
     await waitFor(() => expect(session.opened).toHaveLength(1));
     expect(session.opened[0]?.inputs).toMatchObject({ config: { seed: 7, cluster: DEFAULT_CLUSTER }, commands: [] });
-    await waitFor(() => expect(session.frame.isPlaying).toBe(true));
+    await waitFor(() => expect(store.getState().notice?.text).toMatch(/^Restarted the run/));
+    expect(session.frame.isPlaying).toBe(isPlaying);
   });
 });
 

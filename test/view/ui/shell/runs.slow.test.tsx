@@ -18,7 +18,7 @@ async function withSettings() {
 
 describe("changing a run's basic settings", () => {
   it("starts a run with a new replica count after confirmation, at 5 s and the same speed", async () => {
-    const { user, session } = await withSettings();
+    const { user, session, services } = await withSettings();
     await submitReplicaCount(user, 5);
     const dialog = within(await screen.findByRole("dialog", { name: "Change to five replicas" }));
     expect(dialog.getByText(/with 5 replicas\. Undo brings this run back/)).toBeVisible();
@@ -29,8 +29,8 @@ describe("changing a run's basic settings", () => {
       at: seconds(5),
       inputs: { config: { cluster: { replicaCount: 5, writeQuorum: 3 } } },
     });
-    expect(session.rates).toEqual([0.05]);
-    expect(session.frame.isPlaying).toBe(true);
+    await waitFor(() => expect(services.intentions.isBusy).toBe(false));
+    expect(session.frame).toMatchObject({ playbackRate: 0.05, isPlaying: true });
   });
 
   it("offers a live membership change, and explains its effect", async () => {

@@ -6,11 +6,8 @@ import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts
 import type { DatasetName } from "../../../../../src/model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
-import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
-import { FrameCollector } from "../../../../../src/view/store/frameCollector.ts";
-import { FrameSource } from "../../../../../src/view/store/frameSource.ts";
-import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { UNLOAD_DELAY_MS, withVectors } from "../../../../../src/view/ui/files/importVectors/vectorsInUse.ts";
+import { connectRun } from "../../../../support/connectRun.ts";
 import { FakeSession } from "../../../../support/fakeSession.ts";
 import { inlineServices } from "../../../../support/inlineServices.ts";
 import { readVectorTable, sampleJsonLines } from "../../../../support/sampleVectorFiles.ts";
@@ -34,19 +31,8 @@ function inputsOf(dataset: DatasetName, seed = 1): RunInputs {
 
 /** App services whose frames the test delivers by hand. */
 async function aPage() {
-  const services = {
-    session: new FakeSession(),
-    frames: new FrameSource(),
-    store: createViewStore(),
-    ...inlineServices,
-  };
-  const apply = createFrameApplier(services.store);
-  const picture = async () => {
-    const collector = new FrameCollector();
-    collector.add(await services.session.pull());
-    const batch = collector.take();
-    if (batch !== undefined) apply(batch);
-  };
+  const services = { ...connectRun(new FakeSession()), ...inlineServices };
+  const picture = () => services.feed.refresh();
   const open = (inputs: RunInputs) => startRun(services, inputs, seconds(5), "Another run.");
   await picture();
   return { ...services, services, picture, open };

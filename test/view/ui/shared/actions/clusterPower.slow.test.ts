@@ -1,5 +1,5 @@
 // Powering the whole cluster off and on, against a real session.
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { performStoryAction } from "../../../../../src/view/controllers/storyActions.ts";
@@ -8,7 +8,7 @@ import { selectShardedStory } from "../../../../../src/view/narration/shards/sha
 import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
 import { performAction } from "../../../../../src/view/ui/shared/actions/performAction.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
-import { createHeadlessPage, openShard } from "../../../../support/headlessPage.ts";
+import { createHeadlessPage, createStallingClock, openShard } from "../../../../support/headlessPage.ts";
 
 const [OFF, ON] = [actionById("powerOff"), actionById("powerOn")];
 const cluster = { mode: "sync", controller: {} };
@@ -52,28 +52,25 @@ it.each([
   expect(getStory().headline).not.toBe(headline);
 });
 
-it("starts no branch if the run advances between the restarts", async () => {
-  const page = await createHeadlessPage();
+it("restarts everything at one instant and starts no branch, even if the machine stalls in between", async () => {
+  const clock = createStallingClock();
+  const page = await createHeadlessPage(clock);
   const { session, store, frames } = page;
   await session.open(compileInputs({ until: "60s" }), seconds(3));
   await expect.poll(() => frames.latest?.virtualNow).toBe(seconds(3));
   await performAction(OFF, page);
   await expect.poll(() => selectStory(store.getState()).button?.label).toBe("Power on the cluster");
-  let sent = 0;
-  const command: typeof session.command = async (...args) => {
-    if (sent++ === 1) {
-      await session.seek(seconds(4));
-      await expect.poll(() => frames.latest?.virtualNow).toBe(seconds(4));
-    }
-    return await session.command(...args);
-  };
-  const slowSession = new Proxy(session, {
-    get: (own, key) => (key === "command" ? command : Reflect.get(own, key).bind(own)),
+  const { action } = assertDefined(selectStory(store.getState()).button, "the button");
+  const send = session.command.bind(session);
+  const command = vi.spyOn(session, "command").mockImplementation(async (...args) => {
+    clock.stall(1_000);
+    await page.feed.refresh();
+    return await send(...args);
   });
-  await performStoryAction(
-    { ...page, session: slowSession },
-    assertDefined(selectStory(store.getState()).button, "the button").action,
-  );
-  expect(sent).toBe(3);
+  await session.play();
+  await performStoryAction(page, action);
+  expect(command).toHaveBeenCalledTimes(3);
+  const restarts = (await session.inputs()).inputs.commands.slice(-3);
+  expect(new Set(restarts.map(({ at }) => at)).size).toBe(1);
   expect(store.getState().branches).toEqual([]);
 });

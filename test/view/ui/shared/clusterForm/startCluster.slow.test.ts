@@ -6,7 +6,7 @@ import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
 import { hasSameSettings } from "../../../../../src/drill/setupOfConfig.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
-import { readOpenConfig, readOpenSetup } from "../../../../../src/view/controllers/config/openCluster.ts";
+import { readOpenCluster } from "../../../../../src/view/controllers/config/openCluster.ts";
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
 import { type ClusterDraft, draftOfSetup } from "../../../../../src/view/ui/shared/clusterForm/clusterDraft.ts";
@@ -38,7 +38,7 @@ async function openPage(setup: ClusterSetup, commands: RunInputs["commands"] = [
 }
 
 async function submit(page: HeadlessPage, draft: Partial<ClusterDraft>): Promise<void> {
-  const open = { config: await readOpenConfig(page), setup: await readOpenSetup(page) };
+  const open = assertDefined(await readOpenCluster(page), "the open cluster");
   const { setup } = resolveDraft({ initial: open.setup, purpose: "stage" }, { ...draftOfSetup(open.setup), ...draft });
   await startCluster(page, open, assertDefined(setup, "a valid setup"));
 }
@@ -56,7 +56,7 @@ it.each<[ClusterSetup, Partial<ClusterDraft>, ClusterSetup]>([
   const before = await readInputs(page);
   await submit(page, draft);
   expect((await readInputs(page)).config.seed).toBe(7);
-  expect(await readOpenSetup(page)).toEqual(expected);
+  expect((await readOpenCluster(page))?.setup).toEqual(expected);
   await undoRun(page);
   expect(await readInputs(page)).toEqual(before);
 });

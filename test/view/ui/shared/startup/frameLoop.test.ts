@@ -3,8 +3,6 @@ import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
-import { FrameSource } from "../../../../../src/view/store/frameSource.ts";
-import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import {
   FINAL_FRAMES,
   type FrameClock,
@@ -12,6 +10,7 @@ import {
   STORE_UPDATE_INTERVAL_MS,
   startFrameLoop,
 } from "../../../../../src/view/ui/shared/startup/frameLoop.ts";
+import { connectRun } from "../../../../support/connectRun.ts";
 import { FakeSession } from "../../../../support/fakeSession.ts";
 import { aFrame } from "../../../../support/frames.ts";
 import { acknowledged, done, worldEvent } from "../../../store/eventFixtures.ts";
@@ -72,7 +71,7 @@ function aClock() {
 
 function aLoop(session = new FakeSession({ frame: aFrame() })) {
   const hand = aClock();
-  const parts = { session, frames: new FrameSource(), store: createViewStore() };
+  const parts = connectRun(session);
   const drawn: Frame[] = [];
   parts.frames.subscribe((frame) => drawn.push(frame));
   const stop = startFrameLoop({ ...parts, clock: hand.clock });

@@ -18,8 +18,8 @@ import {
   resolveInitialRun,
   startAutosaveAndNavigation,
 } from "../../../../../src/view/ui/shell/share/initialRun.ts";
-import { pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { createBrowserPlatform, getRunSaver, RunSaver } from "../../../../../src/view/ui/shell/share/runSaver.ts";
+import { captureRun } from "../../../../support/captureRun.ts";
 import { caseCount } from "../../../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
 import { lessonNamed } from "../../../../support/lessonStops.ts";
@@ -37,12 +37,13 @@ afterEach(() => vi.unstubAllGlobals());
 
 const nowhere = { hash: "", search: "", pathname: "/" };
 const usual = { config: firstPageRun(47), commands: [] };
+const fallback = { inputs: usual, at: seconds(5) };
 
 /** A paused page whose run contains one command. */
 async function aPageWithHistory() {
   const page = await createHeadlessPage();
   await page.session.command({ kind: "crash", replicaId: replicaId(2) });
-  return { page, ...(await pauseAndCaptureRun(page)) };
+  return { page, content: await captureRun(page) };
 }
 
 /** A page whose session is at the start of `first`, as it is during startup. */
@@ -66,7 +67,7 @@ describe("the initial run", () => {
     expect(getInitialRunInputs(first)).toEqual(markAllScripted(content.inputs));
     const page = await aPageThatBeginsWith(first);
     const opened = vi.spyOn(page.session, "open");
-    await openInitialRun(page, first, () => Promise.reject(new Error("the usual run is not asked for")));
+    await openInitialRun(page, first, fallback);
     expect((await page.session.query("hashNow")).runHash).toBe(content.moment.hash);
     expect(page.store.getState().notice?.text).toMatch(/It matches the original exactly/);
     // Only the link's run was opened, so there is nothing to undo.
@@ -86,7 +87,8 @@ describe("the initial run", () => {
     const scenario = present(await resolveInitialRun({ ...nowhere, search: "?scenario=two-am&seed=7" }));
     expect(getInitialRunInputs(scenario).config.seed).toBe(7);
     const page = await aPageThatBeginsWith(scenario);
-    await openInitialRun(page, scenario, () => Promise.reject(new Error("the usual run is not asked for")));
+    await openInitialRun(page, scenario, fallback);
+    expect((await page.session.inputs()).inputs.config.seed).toBe(7);
     expect(page.store.getState()).toMatchObject({ scenario: { name: "two-am" }, undoRuns: [] });
     const seeded = present(await resolveInitialRun({ ...nowhere, search: "?seed=9" }));
     expect(getInitialRunInputs(seeded)).toEqual({ ...usual, config: firstPageRun(9) });
@@ -169,12 +171,9 @@ describe("the initial run", () => {
 
     const reloaded = await aPageThatBeginsWith(first);
     vi.spyOn(reloaded.session, "open").mockResolvedValueOnce(false);
-    const openUsual = vi.fn(async () => {
-      await reloaded.session.open(usual, seconds(5));
-    });
-    await openInitialRun(reloaded, first, openUsual);
-    expect(openUsual).toHaveBeenCalledOnce();
-    await pauseAndCaptureRun(reloaded);
+    await openInitialRun(reloaded, first, fallback);
+    expect((await reloaded.session.inputs()).inputs).toEqual(usual);
+    await captureRun(reloaded);
     // Later autosaves use a new id.
     const now = await getRunSaver(reloaded);
     await now.autosave();
@@ -239,7 +238,7 @@ describe("back and forward in the browser", () => {
   it("restore each entry's run and clear old notices, however fast the user navigates", async () => {
     const browser = aHistory();
     const elsewhere = await createHeadlessPage();
-    const { content: linked } = await pauseAndCaptureRun(elsewhere);
+    const linked = await captureRun(elsewhere);
     const { page, content: story } = await aPageWithHistory();
     await startAutosaveAndNavigation(page);
     const keeper = await getRunSaver(page);

@@ -9,7 +9,8 @@ import type { RunContent } from "../../../../../src/data/link/runContent.ts";
 import { defaultInputs } from "../../../../../src/host/firstRun.ts";
 import { parseScenarioRun, runToScenarioText } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
 import { describeSharedRun } from "../../../../../src/view/ui/shell/share/historyNotice.ts";
-import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { captureRun } from "../../../../support/captureRun.ts";
 import { caseCount } from "../../../../support/cases.ts";
 import { createHeadlessPage as aPage, type HeadlessPage as Page } from "../../../../support/headlessPage.ts";
 
@@ -56,7 +57,7 @@ describe("a shared run", () => {
       fc.property(fc.array(userAction, { minLength: 1, maxLength: 8 }), async (actions) => {
         await here.session.open(defaultInputs(), seconds(2));
         for (const done of actions) await perform(here, done);
-        const { content } = await pauseAndCaptureRun(here);
+        const content = await captureRun(here);
         expect(content.moment).toEqual(await placeOf(here));
         const opened = await openRunContent(there, sent(content), false);
         expect(await placeOf(there)).toEqual(content.moment);
@@ -73,7 +74,7 @@ describe("a shared run", () => {
     const kept = { id: 7, name: "With a crash", inputs: { ...inputs, commands }, at: seconds(4) };
     here.store.patchState({ branches: [kept], currentBranch: { id: 8, name: "Without" } });
     here.store.getState().openPanel("events");
-    const { content } = await pauseAndCaptureRun(here);
+    const content = await captureRun(here);
     await openRunContent(there, sent(content), true);
     const { branches, currentBranch, panel, undoRuns } = there.store.getState();
     expect(branches).toMatchObject([{ name: "With a crash", at: seconds(4), inputs: { commands } }]);
@@ -85,14 +86,14 @@ describe("a shared run", () => {
   });
 
   it("is no longer from an older model once it is captured again", async () => {
-    const { content } = await pauseAndCaptureRun(await aPage());
+    const content = await captureRun(await aPage());
     const page = await aPage();
     await openRunContent(page, { ...content, isFromOlderModel: true }, false);
-    expect(sent((await pauseAndCaptureRun(page)).content).isFromOlderModel).toBeUndefined();
+    expect(sent(await captureRun(page)).isFromOlderModel).toBeUndefined();
   });
 
   it("reports whether the hashes match, and mentions an older model only when it may matter", async () => {
-    const { content } = await pauseAndCaptureRun(await aPage());
+    const content = await captureRun(await aPage());
     const older = { ...content, isFromOlderModel: true };
     expect(describeSharedRun(content, "same")).toContain("matches the original exactly");
     expect(describeSharedRun(content, "other")).toContain("does not match the original");
@@ -110,7 +111,7 @@ describe("a shared run", () => {
   });
 
   it("opens at the shared time even if an older model counted more events", async () => {
-    const { content } = await pauseAndCaptureRun(await aPage());
+    const content = await captureRun(await aPage());
     const { moment } = content;
     const page = await aPage();
     const made = {
@@ -128,7 +129,7 @@ describe("a scenario file", () => {
     await page.session.seek(seconds(3));
     await page.session.command({ kind: "crash", replicaId: replicaId(2) });
     await page.session.seek(micros(2_345_678));
-    const { content } = await pauseAndCaptureRun(page);
+    const content = await captureRun(page);
     const found = parseScenarioRun(runToScenarioText(content, ""), "mine.json");
     expect(found).toMatchObject({
       title: "mine.json",

@@ -7,12 +7,13 @@ import { loadBuiltInScenario } from "../../../../../src/data/scenarios/loadBuilt
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { builtInToLoadedScenario } from "../../../../../src/view/controllers/lessons/builtInScenario.ts";
 import { leaveLessons, startLesson } from "../../../../../src/view/controllers/runLifecycle.ts";
-import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import {
   AUTOSAVE_INTERVAL_MS,
   RunSaver,
   type RunSaverPlatform,
 } from "../../../../../src/view/ui/shell/share/runSaver.ts";
+import { captureRun } from "../../../../support/captureRun.ts";
 import { aDrillResult } from "../../../../support/drillResults.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
 
@@ -35,7 +36,7 @@ function aTab(): RunSaverPlatform {
 /** Crashes r1 and waits until the page shows the result. */
 async function crash(page: HeadlessPage): Promise<void> {
   await page.session.command({ kind: "crash", replicaId: replicaId(1) });
-  await pauseAndCaptureRun(page);
+  await captureRun(page);
 }
 
 describe("RunSaver", () => {
@@ -44,7 +45,7 @@ describe("RunSaver", () => {
     const saver = await RunSaver.open(page, true, tab);
     await crash(page);
     await saver.autosave();
-    const { content } = await pauseAndCaptureRun(page);
+    const content = await captureRun(page);
 
     const reloaded = await createHeadlessPage();
     const again = await RunSaver.open(reloaded, true, tab);
@@ -61,15 +62,15 @@ describe("RunSaver", () => {
     const saver = await RunSaver.open(page, true, tab);
     await crash(page);
     await page.session.runTo(seconds(8));
-    await pauseAndCaptureRun(page);
+    await captureRun(page);
     await page.session.seek(seconds(3));
-    const { content } = await pauseAndCaptureRun(page);
+    const content = await captureRun(page);
     await saver.autosave();
 
     const reloaded = await createHeadlessPage();
     const found = await (await RunSaver.open(reloaded, true, tab)).load(saver.tab);
     expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, history: "same" });
-    expect((await pauseAndCaptureRun(reloaded)).content).toEqual(content);
+    expect(await captureRun(reloaded)).toEqual(content);
     expect(reloaded.frames.latest).toMatchObject({ virtualNow: seconds(3), extent: { end: seconds(8) } });
   });
 
@@ -89,7 +90,7 @@ describe("RunSaver", () => {
       speed: 1,
       drillResult: aDrillResult,
     });
-    await pauseAndCaptureRun(page);
+    await captureRun(page);
     await saver.autosave();
     expect(await saver.load(saver.tab)).toEqual(own);
   });
@@ -101,7 +102,7 @@ describe("RunSaver", () => {
     await saver.autosave();
     const first = saver.tab;
     await page.session.open({ config: defaultRun(8), commands: [] }, seconds(1));
-    await pauseAndCaptureRun(page);
+    await captureRun(page);
     await saver.autosave();
     expect(saver.tab).not.toBe(first);
     expect(await saver.runs.get(first)).toMatchObject({ seed: 47, actions: 1 });
@@ -112,13 +113,13 @@ describe("RunSaver", () => {
   it("backs up the run that a lesson replaces, even if it is unchanged", async () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, true, aTab());
-    await pauseAndCaptureRun(page);
+    await captureRun(page);
     await saver.autosave();
     const { at } = await page.session.inputs();
     const found = loadBuiltInScenario("two-am");
     if (!found.ok) throw new Error(found.problem);
     await startLesson(page, builtInToLoadedScenario(found.value));
-    await pauseAndCaptureRun(page);
+    await captureRun(page);
     await saver.autosave();
     const kept = (await saver.listOtherRuns()).filter(({ name }) => name.endsWith("before the lessons"));
     expect(kept).toHaveLength(1);
@@ -184,7 +185,7 @@ describe("RunSaver", () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, true, aTab());
     saver.runs.close();
-    await pauseAndCaptureRun(page);
+    await captureRun(page);
     await saver.autosave();
     expect(page.store.getState().notice?.text).toMatch(/^This run is not being saved: /);
     page.store.getState().dismissNotice();

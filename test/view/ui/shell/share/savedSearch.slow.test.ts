@@ -15,25 +15,26 @@ import { selectMarkedResult } from "../../../../../src/view/store/search/searchP
 import { EMPTY_QUERY } from "../../../../../src/view/store/search/searchState.ts";
 import type { ViewState } from "../../../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
-import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { chooseQrTarget } from "../../../../../src/view/ui/shell/share/shareTarget.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { attachLessonProgress } from "../../../../../src/view/ui/teaching/lessons/savedProgress.ts";
+import { captureRun } from "../../../../support/captureRun.ts";
 import { r2 } from "../../../../support/frameBuilders.ts";
-import { createHeadlessPage, openShard } from "../../../../support/headlessPage.ts";
+import { createHeadlessPage, type HeadlessPage, openShard } from "../../../../support/headlessPage.ts";
 
-async function openPage(): Promise<AppServices> {
+async function openPage(): Promise<HeadlessPage> {
   const page = await createHeadlessPage();
   await vi.waitFor(() => expect(page.store.getState().config).toBeDefined());
   return page;
 }
 
 async function reopen(page: AppServices, changes: Partial<RunContent> = {}): Promise<ViewState> {
-  const { content } = await pauseAndCaptureRun(page);
+  const content = await captureRun(page);
   const read = parseRunDocument(serializeRunDocument({ ...content, ...changes }));
   if (!read.ok) throw new Error(read.problem);
   const other = await openPage();
-  expect((await openRunContent(other, read.content, true)).history).toBe("same");
+  expect((await openRunContent(other, read.content, true))?.history).toBe("same");
   expect((await other.session.inputs()).inputs.commands).toHaveLength(content.inputs.commands.length);
   return other.store.getState();
 }
@@ -119,7 +120,7 @@ it("neither saves nor restores the panel during a lesson", async () => {
   await playLesson(page, scenario);
   await setTextQuery(page, "tent");
   page.store.getState().showSearch();
-  const saved = attachLessonProgress((await pauseAndCaptureRun(page)).content, page.store.getState());
+  const saved = attachLessonProgress(await captureRun(page), page.store.getState());
   expect(saved.selected?.search).toBeUndefined();
   const other = await reopen(page, { ...saved, selected: { search: { text: "tent", page: "results" } } });
   expect(other).toMatchObject({ panelMode: "closed", query: EMPTY_QUERY });
@@ -127,9 +128,9 @@ it("neither saves nor restores the panel during a lesson", async () => {
 
 it("leaves the search out of a QR code only if it does not fit", async () => {
   const page = await openPage();
-  const plain = chooseQrTarget((await pauseAndCaptureRun(page)).content, undefined, 2_000);
+  const plain = chooseQrTarget(await captureRun(page), undefined, 2_000);
   await setTextQuery(page, "tent");
-  const { content } = await pauseAndCaptureRun(page);
+  const content = await captureRun(page);
   expect(chooseQrTarget(content, undefined, 2_000).urlSuffix).not.toBe(plain.urlSuffix);
   expect(chooseQrTarget(content, undefined, plain.urlSuffix.length)).toMatchObject({
     urlSuffix: plain.urlSuffix,

@@ -5,6 +5,7 @@ import type { DetachedWindowAPI } from "happy-dom";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { readLink } from "../../../../../src/data/link/link.ts";
+import { intention } from "../../../../../src/view/controllers/intentions/intention.ts";
 import type { LoadedScenario } from "../../../../../src/view/store/lessons/lessonState.ts";
 import { isReachableByOthers } from "../../../../../src/view/ui/shared/browser/pageUrl.ts";
 import { buildEmbedHtml } from "../../../../../src/view/ui/shell/share/ShareDialog.tsx";
@@ -47,6 +48,9 @@ describe("a run that is still being computed", () => {
   it("gets its link only once it is ready", async () => {
     const loadProgress = { reachedAt: seconds(7), end: seconds(109) };
     const app = await renderDialogs({ frame: { ...aFrame(), virtualNow: seconds(0), loadProgress } });
+    let finish = (): void => undefined;
+    const replay = new Promise<void>((resolve) => (finish = resolve));
+    await act(async () => void intention(() => replay)(app.services));
     await app.user.keyboard("s");
     const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
     for (let picture = 0; picture < 4; picture += 1) await app.emit();
@@ -54,6 +58,7 @@ describe("a run that is still being computed", () => {
     expect(dialog.queryByLabelText("Link")).toBeNull();
     const there = { loadProgress: undefined, virtualNow: seconds(109), runId: app.session.frame.runId + 1 };
     for (let picture = 0; picture < 12; picture += 1) await app.emit(there);
+    await act(async () => finish());
     const link = await dialog.findByLabelText<HTMLInputElement>("Link");
     const read = readLink(link.value.replace(/^[^#]*#/, ""));
     expect(read.ok && read.content.moment.at).toBe(seconds(109));

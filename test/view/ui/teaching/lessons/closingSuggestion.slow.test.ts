@@ -51,7 +51,7 @@ it.each(["with", "without"])("D isolates exactly one machine of a sharded cluste
   if (lesson === "without") page.store.patchState({ scenario: undefined });
   // Earlier frames belong to the default run, where D would isolate a replica.
   const struck = await vi.waitUntil(
-    () => isShardOverview(getLatestState(page)) && getFaultTarget(getLatestState(page)),
+    () => isShardOverview(page.store.getState()) && getFaultTarget(page.store.getState()),
   );
   await SANDBOX_ACTIONS.d(page);
   const { command } = (await page.session.inputs()).inputs.commands.at(-1) ?? {};

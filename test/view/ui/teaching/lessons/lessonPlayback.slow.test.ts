@@ -19,7 +19,7 @@ import {
 import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
 import { performAction } from "../../../../../src/view/ui/shared/actions/performAction.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
-import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
+import { createHeadlessPage, createStallingClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
 
 async function begun(): Promise<HeadlessPage> {
   const page = await createHeadlessPage();
@@ -105,20 +105,21 @@ it("seeks to the stop only once, however often Next is pressed", async () => {
   expect(seek.mock.calls.length).toBeLessThanOrEqual(1);
 });
 
-it("stops at the first scene even if the run has passed it since the last frame", async () => {
-  const page = await createHeadlessPage(fastClock);
+it("stops at the first scene even if the machine stalls before the stop is set", async () => {
+  const clock = createStallingClock();
+  const page = await createHeadlessPage(clock);
   const scenario = loadBuiltInLesson("one-write");
   if ("problem" in scenario) throw new Error(scenario.problem);
   const hold = page.session.holdAt.bind(page.session);
   vi.spyOn(page.session, "holdAt").mockImplementationOnce(async (at) => {
-    const early = { ...(await page.session.pull()), virtualNow: seconds(0.1), isPlaying: true };
-    await vi.waitFor(async () => expect((await page.session.pull()).virtualNow).toBeGreaterThan(at ?? 0));
-    vi.spyOn(page.frames, "latest", "get").mockReturnValueOnce(early).mockReturnValueOnce(early);
+    clock.stall(600_000);
+    expect((await page.session.pull()).virtualNow).toBeLessThanOrEqual(seconds(1));
     await hold(at);
   });
   await playLesson(page, scenario);
   expect(selectLessonProgress(page.store.getState())?.sceneIndex).toBe(0);
   await vi.waitFor(async () => {
+    clock.stall(1_000);
     expect(await page.session.pull()).toMatchObject({ isPlaying: false, virtualNow: seconds(1) });
   });
 });

@@ -5,7 +5,6 @@ import { assertDefined } from "../../../../../src/base/assert.ts";
 import { explainWrongGuess, formatAnswerExplanation } from "../../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import LessonPlayer from "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { tryGuess } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
-import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
 import { renderPart } from "../../../../support/renderPart.tsx";
 
@@ -16,10 +15,10 @@ const WRONG_GUESS = 2;
 async function renderWrongGuess() {
   const { lessonProgress, frame } = await (await lessonStops(scenario)).stopAt(1, "answered");
   const truth = assertDefined(lessonProgress.plan[1]?.answer, "the answer");
-  const { store } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
+  const { store, services } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
   act(() => store.patchState({ scenario, lessonProgress: { ...lessonProgress, guesses: [undefined, WRONG_GUESS] } }));
   await screen.findByText("Your guess: three");
-  return { store, truth, reason: assertDefined(explainWrongGuess(question, truth, WRONG_GUESS), "the reason") };
+  return { services, truth, reason: assertDefined(explainWrongGuess(question, truth, WRONG_GUESS), "the reason") };
 }
 
 it("adds the reason why a guess is wrong to the main explanation", async () => {
@@ -30,7 +29,7 @@ it("adds the reason why a guess is wrong to the main explanation", async () => {
 });
 
 it("shows progress while a guess's run opens, ignores a second press, and returns if the run fails", async () => {
-  const { store, reason } = await renderWrongGuess();
+  const { services: page, reason } = await renderWrongGuess();
   let fail = (_error: Error): void => undefined;
   const planScenes = vi.fn(
     () =>
@@ -38,13 +37,14 @@ it("shows progress while a guess's run opens, ignores a second press, and return
         fail = reject;
       }),
   );
-  const services = { ...(await createHeadlessPage()), store, planScenes };
+  const services = { ...page, planScenes };
   const trial = assertDefined(reason.trial, "the trial");
   act(() => void tryGuess(services, trial));
   await tryGuess(services, trial);
-  expect(planScenes).toHaveBeenCalledTimes(1);
+  await vi.waitFor(() => expect(planScenes).toHaveBeenCalled());
   expect(screen.getByRole("heading", { name: "Preparing the replay…" })).toBeVisible();
   expect(screen.getByRole("progressbar", { name: "Computing the run" })).toBeVisible();
   await act(async () => fail(new Error("The worker has stopped.")));
   expect(await screen.findByText("Your guess: three")).toBeVisible();
+  expect(planScenes).toHaveBeenCalledTimes(1);
 });

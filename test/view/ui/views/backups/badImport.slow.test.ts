@@ -26,7 +26,13 @@ async function openAndDelete(deleteAt = 26.1) {
     await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(second)));
     return ask();
   };
-  const restore = (point: RestorePoint | undefined) => restoreCluster(page, assertDefined(point, "a point"), "Tents");
+  /** Resolves to true if the run has received the restore. */
+  const restore = async (point: RestorePoint | undefined) => {
+    const countCommands = async () => (await page.session.inputs()).inputs.commands.length;
+    const before = await countCommands();
+    await restoreCluster(page, assertDefined(point, "a point"), "Tents");
+    return (await countCommands()) > before;
+  };
   await startBadImport(page);
   await seek(deleteAt);
   await dispatchCommand(page, { kind: "deleteCategory", client: clientId(1), category: "Tents" });
@@ -72,10 +78,11 @@ it("narrates one restored replica, the newest backup, a second restore and the p
 });
 
 it("refuses a point whose cost has grown or whose backup has expired", async () => {
-  const { ask, seek, restore, noticed } = await openAndDelete();
+  const { page, ask, seek, restore, noticed } = await openAndDelete();
   for (const second of [35, 51]) {
     await seek(second);
     expect(await restore(noticed.backups[1])).toBe(false);
+    expect(page.store.getState().notice?.text).toMatch(/^The run has moved on/);
   }
   expect(narrateBackups(await ask()).phase).toBe("unrecoverable");
 });

@@ -6,7 +6,7 @@ import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../../src/drill/drillLink.ts";
 import { showDrill } from "../../../../../src/view/controllers/drillNavigation.ts";
-import { queueRunChange } from "../../../../../src/view/controllers/runChangeQueue.ts";
+import { intention } from "../../../../../src/view/controllers/intentions/intention.ts";
 import { restartRun, restartWithConfig, startLesson } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { loadShownDrill } from "../../../../../src/view/storage/shownDrill.ts";
 import { actionById } from "../../../../../src/view/ui/shared/actions/actions.ts";
@@ -98,13 +98,13 @@ async function watchDuringRestore() {
   const app = await renderDrill([ASYNC]);
   await complete();
   let finish = () => {};
-  void queueRunChange(app.services, () => new Promise<void>((resolve) => (finish = resolve)));
+  await act(async () => void intention(() => new Promise<void>((resolve) => (finish = resolve)))(app.services));
   await app.emit({ loadProgress: { reachedAt: seconds(1), end: seconds(600) } });
   await watch(app.user, /^The leader crashes/);
   const finishRestore = async () => {
     await app.emit({ loadProgress: undefined });
     await act(async () => finish());
-    await act(() => queueRunChange(app.services, async () => undefined));
+    await act(() => intention(async () => undefined)(app.services));
   };
   return { ...app, finishRestore };
 }

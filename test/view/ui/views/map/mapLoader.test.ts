@@ -7,13 +7,13 @@ import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import { type Holdings, REPLICA_ITEM_STATES } from "../../../../../src/model/protocol/replication/replicaContents.ts";
 import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../../../src/view/store/frameCollector.ts";
-import { FrameSource } from "../../../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { MapLoader } from "../../../../../src/view/ui/views/map/mapLoader.ts";
 import { createMapStore } from "../../../../../src/view/ui/views/map/mapStore.ts";
 import type { OnProgress, ProjectionTask } from "../../../../../src/view/ui/views/map/workerTask.ts";
 import { computePlaneSync } from "../../../../support/computePlaneSync.ts";
+import { connectRun } from "../../../../support/connectRun.ts";
 import { FakeSession } from "../../../../support/fakeSession.ts";
 import { healthyTrio, r1 } from "../../../../support/frames.ts";
 import { inlineServices } from "../../../../support/inlineServices.ts";
@@ -84,9 +84,7 @@ async function openFeed(holdings: Holdings = two, frame: Partial<Frame> = {}) {
   session.holdingsNow = holdings;
   const store = createViewStore();
   const services: AppServices = {
-    session,
-    store,
-    frames: new FrameSource(),
+    ...connectRun(session, store),
     ...inlineServices,
     openComparison: () => {
       throw new Error("nobody compares");

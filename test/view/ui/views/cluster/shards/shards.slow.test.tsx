@@ -559,16 +559,22 @@ describe("a sharded cluster", () => {
 
   it("stays open when selected again, and loses its shards when another mode is selected", async () => {
     const frame = { ...captureShardedFrame(shardedRunWith()), config: shardedTestConfig(1) };
-    const { user, session } = await renderApp({ frame, shows: "plain" });
+    const { user, session, emit } = await renderApp({ frame, shows: "plain" });
     await user.keyboard("c");
     const list = within(await screen.findByRole("dialog", { name: "Cluster" }));
     const chosen = within(list.getByRole("list")).getByRole("button", { pressed: true });
     expect(chosen).toHaveAccessibleName(/^Sharded cluster/);
     await user.click(within(list.getByRole("group", { name: "In each shard" })).getByRole("button", { name: /^Sync/ }));
     await waitFor(() => expect(session.commands).toMatchObject([{ kind: "setMode", mode: "synchronous" }]));
+    await emit({ config: { ...frame.config, cluster: { ...frame.config.cluster, mode: "synchronous" } } });
     await user.click(chosen);
     await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
     expect(session.opened).toEqual([]);
+    const open = session.open.bind(session);
+    session.open = (...args) => {
+      session.show({ sharded: undefined });
+      return open(...args);
+    };
     await user.keyboard("c");
     await user.click(await screen.findByRole("button", { name: /^Asynchronous Waits/ }));
     await waitFor(() => expect(session.commands.at(-1)).toMatchObject({ kind: "setMode", mode: "asynchronous" }));
