@@ -368,6 +368,7 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
         closeWhy(before)),
       ...(isUndone(before.comparison) && { comparison: undefined }),
       ...(isUndone(before.spacetimeSelection) && { spacetimeSelection: undefined }),
+      ...(batch.frame.isPlaying && { hasActedWhilePaused: false }),
       ...reset,
       ...frameState,
       outages: keepIfEqual(before.outages, collectOutages(batch, frameState.allShards !== undefined)),

@@ -17,8 +17,12 @@ import {
 import type { SavedRun, ViolationView } from "./undoState.ts";
 
 /** Clears a notice that offers undo or redo, because it refers to the previous step. */
-function takeUndoStep({ notice }: PageState, change: StateChange): StateChange {
-  return { ...change, notice: notice?.action === "undo" || notice?.action === "redo" ? undefined : notice };
+function takeUndoStep({ notice, isPlaying }: PageState, change: StateChange): StateChange {
+  return {
+    ...change,
+    hasActedWhilePaused: !isPlaying,
+    notice: notice?.action === "undo" || notice?.action === "redo" ? undefined : notice,
+  };
 }
 
 /** The run behind the open run from the drill's table. It may itself be a scenario or a lesson. */
@@ -110,6 +114,7 @@ export const undoActions = {
   seekStarted: (state, wasPlaying: boolean | undefined): StateChange => ({
     ...clearTemporaryNotice(state),
     shownViolation: undefined,
+    hasActedWhilePaused: false,
     wasPlayingBeforeRewind: wasPlaying ?? state.wasPlayingBeforeRewind,
   }),
   showViolation: (_, shownViolation: ViolationView): StateChange => ({ shownViolation }),

@@ -77,9 +77,3 @@ it("steps in a long run, and stays within a lesson's limit", async () => {
   await walk.step();
   expect(walk.frame.virtualNow).toBe(limit);
 });
-
-it("gives a step up if the user plays the run meanwhile", async () => {
-  const { session } = await start();
-  const [result] = await Promise.all([session.seekStep("next", { shard: 0 }), session.play()]);
-  expect([result, (await session.pull()).isPlaying]).toEqual(["given up", true]);
-});

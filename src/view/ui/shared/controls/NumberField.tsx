@@ -1,4 +1,5 @@
 import { type ChangeEvent, useEffect, useRef, useState } from "react";
+import { useLatestChoice } from "../hooks/useLatestChoice.ts";
 import { Field } from "./Field.tsx";
 import { type NamedRange, parseNumber } from "./parseNumber.ts";
 
@@ -25,29 +26,29 @@ export function NumberField({ range, value, onValue, onConfirm }: NumberFieldPro
     setProblem(undefined);
   }, [valueText]);
 
-  const apply = async (draft: string, submit = onValue) => {
-    latest.current += 1;
+  const [chosen, choose] = useLatestChoice(value, async (next, submit: typeof onValue) => {
     const requestId = latest.current;
-    const parsed = parseNumber(draft, range);
-    if (!parsed.ok) return setProblem(parsed.message);
-    setProblem(undefined);
-    if (parsed.value === value) return undefined;
-    const error = await submit(parsed.value);
+    const error = await submit(next);
     if (typeof error === "string" && requestId === latest.current) setProblem(error);
-    return undefined;
+  });
+  const apply = (draft: string, submit = onValue): void => {
+    latest.current += 1;
+    const parsed = parseNumber(draft, range);
+    setProblem(parsed.ok ? undefined : parsed.message);
+    if (parsed.ok) choose(parsed.value, submit);
   };
 
   const onChange = ({ target }: ChangeEvent<HTMLInputElement>) => {
     isTyping.current = true;
     setText(target.value);
-    void apply(target.value);
+    apply(target.value);
   };
   const confirm = (): void => {
-    if (problem !== undefined && onConfirm !== undefined) void apply(text, onConfirm);
+    if (problem !== undefined && onConfirm !== undefined) apply(text, onConfirm);
   };
   const onBlur = () => {
     isTyping.current = false;
-    if (problem === undefined) setText(valueText);
+    if (problem === undefined) setText(String(chosen));
     confirm();
   };
 

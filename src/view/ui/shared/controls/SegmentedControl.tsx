@@ -1,3 +1,4 @@
+import { useLatestChoice } from "../hooks/useLatestChoice.ts";
 import { moveFocus } from "./moveFocus.ts";
 
 /**
@@ -23,17 +24,18 @@ export function SegmentedControl<Value extends string>({
   choices,
   onChoose,
 }: SegmentedControlProps<Value>) {
+  const [shown, choose] = useLatestChoice(value, onChoose);
   return (
     <div className="segmented box" role="group" aria-label={label} onKeyDown={moveFocus}>
       {choices.map((choice) => {
-        const isChosen = choice.value === value;
+        const isChosen = choice.value === shown;
         return (
           <button
             key={choice.value}
             type="button"
             className={`segmented-choice inverts nowrap ${isChosen ? "strong" : "muted"}`}
             aria-pressed={isChosen}
-            onClick={() => (isChosen ? undefined : onChoose(choice.value))}
+            onClick={() => choose(choice.value)}
           >
             {choice.label}
             {choice.hiddenSuffix === undefined ? null : <span className="segmented-tail">{choice.hiddenSuffix}</span>}

@@ -1,3 +1,4 @@
+import { useLatestChoice } from "../hooks/useLatestChoice.ts";
 import { Field } from "./Field.tsx";
 
 interface SelectFieldProps<Value extends string> {
@@ -15,10 +16,11 @@ interface SelectFieldProps<Value extends string> {
 /** A labelled native select. */
 export function SelectField<Value extends string>(props: SelectFieldProps<Value>) {
   const { label, value, choices, problem, isInline = false, onChoose, onOpen } = props;
+  const [shown, chooseValue] = useLatestChoice(value, onChoose);
   const options = choices.map((choice) => (typeof choice === "string" ? { value: choice, label: choice } : choice));
   const choose = (chosenValue: string) => {
     const choice = options.find((candidate) => candidate.value === chosenValue);
-    if (choice !== undefined) onChoose(choice.value);
+    if (choice !== undefined) chooseValue(choice.value);
   };
   return (
     <Field label={label} problem={problem} isInline={isInline}>
@@ -26,7 +28,7 @@ export function SelectField<Value extends string>(props: SelectFieldProps<Value>
         <select
           {...control}
           className="field-input"
-          value={value}
+          value={shown}
           onChange={({ target }) => choose(target.value)}
           onPointerDown={onOpen}
           onFocus={onOpen}

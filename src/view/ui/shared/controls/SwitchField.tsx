@@ -1,4 +1,5 @@
 import { useId } from "react";
+import { useLatestChoice } from "../hooks/useLatestChoice.ts";
 import { Field } from "./Field.tsx";
 
 interface SwitchFieldProps {
@@ -10,6 +11,7 @@ interface SwitchFieldProps {
 
 export function SwitchField({ label, note, isOn, onChange }: SwitchFieldProps) {
   const noteId = useId();
+  const [isShownOn, choose] = useLatestChoice(isOn, onChange);
   return (
     <Field label={label} isInline>
       {({ id }) => (
@@ -20,8 +22,8 @@ export function SwitchField({ label, note, isOn, onChange }: SwitchFieldProps) {
             // biome-ignore lint/a11y/useAriaPropsForRole: a checkbox tells its state by itself
             role="switch"
             aria-describedby={note === undefined ? undefined : noteId}
-            checked={isOn}
-            onChange={({ target }) => onChange(target.checked)}
+            checked={isShownOn}
+            onChange={({ target }) => choose(target.checked)}
           />
           {note === undefined ? null : (
             <p className="note" id={noteId}>

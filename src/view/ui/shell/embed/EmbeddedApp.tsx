@@ -12,6 +12,7 @@ import { selectStepStory } from "../../../narration/steps/stepStory.ts";
 import { selectLessonProgress, selectMessageDiagramSpan } from "../../../store/lessons/lessonProgress.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
+import { selectOffersStep, selectShownPlaying } from "../../../store/timeline/pendingActions.ts";
 import { isSteppedView } from "../../../store/views.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
@@ -20,6 +21,7 @@ import { useFocusRecovery } from "../../shared/browser/useFocusRecovery.ts";
 import { useViewport } from "../../shared/browser/useViewport.ts";
 import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
 import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
+import { NextStepButton } from "../../shared/controls/StepOffer.tsx";
 import { useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import LessonPlayer from "../../teaching/lessons/LessonPlayer.tsx";
@@ -52,7 +54,7 @@ const MessageDiagram = lazyComponent("The lesson’s diagram", () => import("../
 /** The button for play and pause. It does not appear during a lesson, which has its own buttons. */
 function PlayButton() {
   const services = useServices();
-  const isPlaying = useViewState((state) => state.isPlaying);
+  const isPlaying = useViewState(selectShownPlaying);
   return (
     <Button className="play-button" kind="main" onClick={() => void performAction(actionById("playPause"), services)}>
       {isPlaying ? <Pause size={16} aria-hidden="true" /> : <Play size={16} aria-hidden="true" />}
@@ -103,6 +105,7 @@ export default function EmbeddedApp() {
   const isFollowing = useViewState(({ layout }) => layout.isFollowing);
   const isFree = !isTaught && !isPuzzle && !isWriting;
   const hasSteps = isFree && (isFollowing || isSteppedView(view));
+  const offersStep = useViewState(selectOffersStep);
   const isSharded = useViewState(({ sharded }) => sharded !== undefined);
   const isOfShards = useViewState(isShardOverview);
   useRootAttribute("computing", useViewState(isComputingRun) ? "" : undefined);
@@ -134,6 +137,7 @@ export default function EmbeddedApp() {
         {hasSteps ? <StepBar /> : null}
         <section className="gap-3 pad-y-1 pad-x-4 row wrap flex-none" aria-label="This run">
           {isFree && !hasSteps ? <PlayButton /> : null}
+          {isFree && offersStep ? <NextStepButton /> : null}
           {isTaught ? null : <HealButton />}
           {isTaught && isSharded && !isOfShards ? <BackToShards /> : null}
           <RandomFaultsBadge />

@@ -1,8 +1,13 @@
+import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import { isWatchingDrillRun } from "../../../store/layout/layers.ts";
 import { hasLessonText } from "../../../store/lessons/lessonText.ts";
-import { isPageView } from "../../../store/views.ts";
+import { selectOffersStep } from "../../../store/timeline/pendingActions.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { isPageView, isStandaloneView } from "../../../store/views.ts";
+import { LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
 import { useViewState } from "../../shared/hooks/appContext.ts";
+import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { NoticeCard } from "./NoticeCard.tsx";
 import { RunLoadingCard } from "./ProgressCard.tsx";
 import { RewindBanner } from "./RewindBanner.tsx";
@@ -11,7 +16,16 @@ import { ScenarioCard } from "./ScenarioCard.tsx";
 /** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
 const IndexingCard = lazyComponent("The indexing progress", () => import("./IndexingCard.tsx"));
 
-/** Messages and progress beside the stage, of which only one is visible at a time. A computation hides no message. */
+const StepOffer = lazyComponent("The step buttons", () => import("../../shared/controls/StepOffer.tsx"), {
+  isQuiet: true,
+});
+
+/** Lessons and puzzles set their own pace. A view without a text column would have to shrink for the offer. */
+function showsStepOffer(state: ViewState): boolean {
+  return selectOffersStep(state) && !hasLessonText(state) && (hasDiagramStory(state) || !isStandaloneView(state.view));
+}
+
+/** Messages and progress beside the stage. A computation hides no message, but the other cards give way. */
 export function StageCards() {
   const showsViolation = useViewState((state) => state.shownViolation !== undefined);
   const hasNotice = useViewState((state) => state.notice !== undefined);
@@ -20,6 +34,10 @@ export function StageCards() {
   const isLesson = useViewState(hasLessonText);
   const hidesScenario = useViewState((state) => isPageView(state.view) || isWatchingDrillRun(state));
   const isFree = !showsViolation && !isOpening && !isIndexing;
+  // A small viewport has room for only one card.
+  const isLarge = useMediaQuery(LARGE_VIEWPORT);
+  const offersStep = useViewState(showsStepOffer) && isFree && (isLarge || !hasNotice);
+  const hasScenario = isFree && !hasNotice && !isLesson && !hidesScenario && (isLarge || !offersStep);
   return (
     <div className="stage-notes">
       {isOpening ? <RunLoadingCard /> : null}
@@ -29,7 +47,8 @@ export function StageCards() {
       <div className="notice-place" role="status">
         {hasNotice && !showsViolation ? <NoticeCard /> : null}
       </div>
-      {isFree && !hasNotice && !isLesson && !hidesScenario ? <ScenarioCard /> : null}
+      {hasScenario ? <ScenarioCard /> : null}
+      {offersStep ? <StepOffer /> : null}
     </div>
   );
 }

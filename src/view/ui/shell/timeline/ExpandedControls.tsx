@@ -25,7 +25,7 @@ function Branches() {
   );
 }
 
-export function ExpandedControls({ axis }: { readonly axis: AxisStore }) {
+export default function ExpandedControls({ axis }: { readonly axis: AxisStore }) {
   return (
     <div className="foot-more">
       <div className="row gap-0">

@@ -1,14 +1,16 @@
 /** The buttons that play, pause, step and return to the end of the run. */
+
 import { ChevronsRight, Pause, Play, StepBack, StepForward } from "lucide-react";
 import { useStore } from "zustand";
 import { isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
+import { selectShownPlaying } from "../../../store/timeline/pendingActions.ts";
 import { ActionButton, useAction } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useViewState } from "../../shared/hooks/appContext.ts";
 import type { AxisStore } from "./axisStore.ts";
 
 export function PlayButton() {
-  const isPlaying = useViewState((state) => state.isPlaying);
+  const isPlaying = useViewState(selectShownPlaying);
   const Sign = isPlaying ? Pause : Play;
   return (
     <ActionButton id="playPause" name={isPlaying ? "Pause" : "Play"}>

@@ -49,7 +49,7 @@ function rateOfKey(key: string, rate: number): number | undefined {
 }
 
 export function SpeedSlider() {
-  const { rate, setRate } = usePlaybackRate();
+  const [rate, setRate] = usePlaybackRate();
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const nextRate = rateOfKey(event.key, rate);
@@ -72,7 +72,7 @@ export function SpeedSlider() {
         onChange={({ target }) => setRate(sliderPositionToRate(target.valueAsNumber))}
         onKeyDown={onKeyDown}
       />
-      <SpeedDescription />
+      <SpeedDescription rate={rate} />
     </div>
   );
 }
@@ -93,7 +93,7 @@ const SPEED_PRESETS = [
  * other speed is shown beside them.
  */
 export function SpeedPresets() {
-  const { rate, setRate } = usePlaybackRate();
+  const [rate, setRate] = usePlaybackRate();
   const presetName = speedPresetName(rate);
   return (
     <>
@@ -112,7 +112,7 @@ export function SpeedPresets() {
 
 /** The presets as a drop-down list, for a footer with a single row. */
 export function SpeedSelect() {
-  const { rate, setRate } = usePlaybackRate();
+  const [rate, setRate] = usePlaybackRate();
   const presetName = speedPresetName(rate);
   return (
     <select
@@ -135,8 +135,7 @@ export function SpeedSelect() {
  * The playback speed in words: the virtual time that passes in one real second. While the workers are too slow for the
  * chosen speed, the text names the speed that they reach.
  */
-function SpeedDescription() {
-  const { rate } = usePlaybackRate();
+function SpeedDescription({ rate }: { readonly rate: number }) {
   const shortfall = useSpeedShortfall(rate);
   return (
     <p className="small muted nowrap text-centre">

@@ -1,4 +1,5 @@
 /** The footer: fault, write and search buttons, playback controls and the time axis. Expanding it adds controls and lanes. */
+import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
 import "./foot.css";
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
@@ -16,7 +17,6 @@ import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { type AxisStore, createAxisStore } from "./axisStore.ts";
 import { Clock } from "./Clock.tsx";
-import { ExpandedControls } from "./ExpandedControls.tsx";
 import { FaultButtons } from "./FaultButtons.tsx";
 import { PastNotice } from "./PastNotice.tsx";
 import { NowButton, PlayButton, StepButtons } from "./PlaybackButtons.tsx";
@@ -24,6 +24,11 @@ import { SearchButton } from "./SearchButton.tsx";
 import { SpeedPresets, SpeedSelect } from "./SpeedControls.tsx";
 import { TimeAxis } from "./TimeAxis.tsx";
 import { WriteButton } from "./WriteButton.tsx";
+
+const ExpandedControls = lazyComponent<{ readonly axis: AxisStore }>(
+  "The timeline’s controls",
+  () => import("./ExpandedControls.tsx"),
+);
 
 /** Consecutive samples below 100% that count as a drop in recall. Isolated ones occur in any run. */
 const RECALL_DROP_SAMPLES = 3;

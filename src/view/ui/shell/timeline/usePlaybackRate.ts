@@ -1,14 +1,8 @@
-/**
- * Playback speed with optimistic updates. The simulation confirms a new speed only in a later frame, and without them
- * the slider would jump back in the meantime.
- */
 import { useEffect, useState } from "react";
 import { setPlaybackRate } from "../../../controllers/timeline/playback.ts";
 import { isSameRate } from "../../../layout/timeline/playbackSpeeds.ts";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
-
-/** Wall-clock milliseconds after which the slider gives up a requested speed that the run has not confirmed. */
-const CONFIRM_TIMEOUT_MS = 1_000;
+import { useLatestChoice } from "../../shared/hooks/useLatestChoice.ts";
 
 /** Wall-clock milliseconds for which a run has to be too slow before the page says so. */
 const SHORTFALL_DELAY_MS = 1_500;
@@ -20,21 +14,7 @@ const MIN_SPEED_RATIO = 0.8;
 export function usePlaybackRate() {
   const services = useServices();
   const storedRate = useViewState((state) => state.playbackRate);
-  const [requestedRate, setRequestedRate] = useState<number>();
-  useEffect(() => {
-    if (requestedRate === undefined) return;
-    if (isSameRate(requestedRate, storedRate)) {
-      setRequestedRate(undefined);
-      return;
-    }
-    const timer = setTimeout(() => setRequestedRate(undefined), CONFIRM_TIMEOUT_MS);
-    return () => clearTimeout(timer);
-  }, [requestedRate, storedRate]);
-  const setRate = (rate: number) => {
-    setRequestedRate(rate);
-    void setPlaybackRate(services, rate);
-  };
-  return { rate: requestedRate ?? storedRate, setRate };
+  return useLatestChoice(storedRate, (rate) => setPlaybackRate(services, rate));
 }
 
 /** The playback speed that the run reaches, if that has been clearly below `rate` for some time; else undefined. */

@@ -30,7 +30,7 @@ import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
-import { applyRegionDraft, countDraftReplicas } from "../regions/regionDraft.ts";
+import { applyRegionDraft, countDraftReplicas, type RegionDraft } from "../regions/regionDraft.ts";
 import { REGION_PRESETS } from "../regions/regionPresets.ts";
 import { dotsWidth, ModeDots } from "./ModeDots.tsx";
 import { ModeSelector, ToolbarShowsModes } from "./ModeSelector.tsx";
@@ -113,10 +113,19 @@ function ShardedChoice(props: ChoiceProps) {
   return <Choice {...props} unavailable={props.isChosen ? undefined : (lockReason ?? answer)} />;
 }
 
+function listRegions({ regions }: ClusterConfig): string {
+  return formatList(regions.map(({ name, replicas }) => `${replicas.length} in ${name}`));
+}
+
+const chooseRegions = intention(async (turn, draft: RegionDraft, regionList: string) => {
+  const cluster = turn.store.getState().config?.cluster;
+  if (cluster === undefined || listRegions(cluster) === regionList) return;
+  await restartWithConfig(turn, countDraftReplicas(draft.rows), (config) => applyRegionDraft(config, draft));
+});
+
 function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; readonly onClose: () => void }) {
   const services = useServices();
   const icon = <Globe width={dotsWidth(cluster)} height={20} aria-hidden="true" />;
-  const current = formatList(cluster.regions.map(({ name, replicas }) => `${replicas.length} in ${name}`));
   const openForm = () => {
     onClose();
     services.store.getState().openDialog({ kind: "regions" });
@@ -127,17 +136,14 @@ function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; 
         const regionList = formatList(draft.rows.map((row) => `${row.replicaCount} in ${row.name}`));
         const start = () => {
           onClose();
-          if (regionList !== current)
-            void restartWithConfig(services, countDraftReplicas(draft.rows), (config) =>
-              applyRegionDraft(config, draft),
-            );
+          void chooseRegions(services, draft, regionList);
         };
         return (
           <Choice
             key={name}
             name={name}
             label={`Replicas: ${regionList}.`}
-            isChosen={regionList === current}
+            isChosen={regionList === listRegions(cluster)}
             onChoose={start}
           >
             {icon}
@@ -163,6 +169,16 @@ const enableSharding = intention(async (turn) => {
   if (turn.store.getState().sharded === undefined) await toggleSharding(turn);
 });
 
+const enableStandIns = intention(async (turn) => {
+  if (turn.store.getState().config?.cluster.standIns === undefined) await startStandInCluster(turn);
+});
+
+const chooseFailover = intention(async (turn, failover: Failover) => {
+  const cluster = turn.store.getState().config?.cluster;
+  if (cluster === undefined || !hasLeader(cluster)) return turn.refuse("A leaderless cluster has no failover.");
+  if (hasController(cluster) !== (failover === "controller")) await setFailover(turn, failover);
+});
+
 export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: PopupProps) {
   const services = useServices();
   const cluster = useViewState((state) => state.config?.cluster);
@@ -184,7 +200,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
   };
   const chooseStandIns = () => {
     onOpen(false);
-    if (!hasStandIns) void startStandInCluster(services);
+    void enableStandIns(services);
   };
   /** Selects the option for a digit key. Returns false for any other key. */
   const press = (key: string): boolean => {
@@ -288,7 +304,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
                       label="Failover"
                       value={hasController(cluster) ? "controller" : "election"}
                       choices={FAILOVERS}
-                      onChoose={(failover) => void setFailover(services, failover)}
+                      onChoose={(failover) => void chooseFailover(services, failover)}
                     />
                   </>
                 ) : null}

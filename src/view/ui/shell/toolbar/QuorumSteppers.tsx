@@ -17,6 +17,7 @@ import { stepReplicaCount } from "../../shared/clusterForm/startCluster.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+import { useLatestChoice } from "../../shared/hooks/useLatestChoice.ts";
 
 interface StepperProps {
   readonly letter: string;
@@ -100,11 +101,12 @@ interface QuorumSteppersProps {
   readonly cluster: ClusterConfig;
 }
 
-function ReplicaCount({ cluster: { replicaCount, standIns = 0 } }: QuorumSteppersProps) {
-  const services = useServices();
+function ReplicaCount({
+  cluster: { replicaCount, standIns = 0 },
+  onStep,
+}: QuorumSteppersProps & Pick<StepperProps, "onStep">) {
   const isPuzzle = useViewState(isPuzzleOpen);
   const isSharded = useViewState(({ sharded }) => sharded !== undefined);
-  const step = (delta: number): void => void stepReplicaCount(services, delta);
   return (
     <Stepper
       letter="N"
@@ -115,25 +117,34 @@ function ReplicaCount({ cluster: { replicaCount, standIns = 0 } }: QuorumStepper
       max={Math.max(replicaCount, MAX_UI_REPLICAS - standIns)}
       isOverridden={false}
       isFixed={isPuzzle}
-      onStep={step}
+      onStep={onStep}
     />
   );
 }
 
 /** The controls for N, W and R. */
-export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
+export function QuorumSteppers(props: QuorumSteppersProps) {
   const services = useServices();
-  const { readQuorum, replicaCount } = cluster;
+  // The shown cluster only anticipates the steps. Each step starts from the numbers that the run has at its turn.
+  const [cluster, choose] = useLatestChoice(props.cluster, (_, send: () => Promise<void>) => send());
+  const { writeQuorum, readQuorum, replicaCount } = cluster;
   const isFixed = !usesWriteQuorum(cluster);
-  // Steps start from the newest numbers, because the displayed ones may be outdated after two quick presses.
-  const stepWrite = (delta: number) =>
-    void changeConfig(services, ({ cluster: newest }) => {
+  // The mode may be about to change, so during a replay a step of W is sent and decided at its turn.
+  const isReplaying = useViewState(({ loadProgress }) => loadProgress !== undefined);
+  const stepCount = (delta: number): void => {
+    const count = replicaCount + delta;
+    const quorums = { writeQuorum: Math.min(writeQuorum, count), readQuorum: Math.min(readQuorum, count) };
+    choose({ ...cluster, ...quorums, replicaCount: count }, () => stepReplicaCount(services, delta));
+  };
+  const sendWriteStep = (delta: number) =>
+    changeConfig(services, ({ cluster: newest }) => {
       const next = newest.writeQuorum + delta;
-      if (!usesWriteQuorum(newest) || next < 1 || next > newest.replicaCount) return undefined;
+      if (!usesWriteQuorum(newest)) return writeTip(newest);
+      if (next < 1 || next > newest.replicaCount) return undefined;
       return { kind: "setQuorum", writeQuorum: next, readQuorum: newest.readQuorum };
     });
-  const stepRead = (delta: number) =>
-    void changeConfig(
+  const sendReadStep = (delta: number) =>
+    changeConfig(
       services,
       ({ cluster: newest }) => {
         const { stalenessBound } = newest;
@@ -147,9 +158,16 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
           ? `Quorum reads are on: each read waits for ${formatAnswerCount(newest.readQuorum)}.`
           : undefined,
     );
+  const stepWrite = (delta: number): void =>
+    choose({ ...cluster, writeQuorum: writeQuorum + delta }, () => sendWriteStep(delta));
+  const stepRead = (delta: number): void =>
+    choose(
+      usesReadQuorum(cluster) ? { ...cluster, readQuorum: readQuorum + delta } : { ...cluster, readPolicy: "quorum" },
+      () => sendReadStep(delta),
+    );
   return (
     <>
-      <ReplicaCount cluster={cluster} />
+      <ReplicaCount cluster={cluster} onStep={stepCount} />
       <Stepper
         letter="W"
         name="W, write quorum"
@@ -158,7 +176,7 @@ export function QuorumSteppers({ cluster }: QuorumSteppersProps) {
         value={replicasToAcknowledge(cluster)}
         max={replicaCount}
         isOverridden={isFixed}
-        isFixed={isFixed}
+        isFixed={isFixed && !isReplaying}
         onStep={stepWrite}
       />
       <Stepper

@@ -1,13 +1,27 @@
 /** The controls for a sharded cluster's placement and self-healing. Both apply from the start, so a change replays the run. */
 
 import { formatDuration } from "../../../../base/formatTime.ts";
-import { PLACEMENTS, type ShardsConfig, UI_REPAIR_DELAY } from "../../../../model/protocol/shards/shards.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import type { Micros } from "../../../../base/units.ts";
+import {
+  PLACEMENTS,
+  type Placement,
+  type ShardsConfig,
+  UI_REPAIR_DELAY,
+} from "../../../../model/protocol/shards/shards.ts";
+import { intention } from "../../../controllers/intentions/intention.ts";
 import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shards/shardSettings.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
 import { FeatureFields } from "../../shared/controls/FeatureFields.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+
+const choosePlacement = intention(async (turn, placement: Placement) => {
+  if (turn.store.getState().sharded?.config.placement !== placement) await setPlacement(turn, placement);
+});
+
+const chooseRepairDelay = intention(async (turn, delay: Micros | undefined) => {
+  if (turn.store.getState().sharded?.config.healAfter !== delay) await setRepairDelay(turn, delay);
+});
 
 export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
   const services = useServices();
@@ -22,7 +36,7 @@ export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
           label="Placement"
           value={shards.placement}
           choices={PLACEMENTS.map((value) => ({ value, label: PLACEMENT_NAMES[value] }))}
-          onChoose={(value) => void notifyOnError(services, () => setPlacement(services, value))}
+          onChoose={(value) => void choosePlacement(services, value)}
         />
       </div>
       <FeatureFields feature="healing">
@@ -35,9 +49,7 @@ export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
               { value: "after", label: `After ${formatDuration(time)}` },
               { value: "never", label: "Never" },
             ]}
-            onChoose={(value) =>
-              void notifyOnError(services, () => setRepairDelay(services, value === "after" ? time : undefined))
-            }
+            onChoose={(value) => void chooseRepairDelay(services, value === "after" ? time : undefined)}
           />
         </div>
       </FeatureFields>

@@ -155,11 +155,12 @@ function Hint({ progress }: { readonly progress: LessonProgress }) {
 function FollowUp({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
   const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
-  const { tryThis } = progress.lesson.metadata;
+  const { tryThis, firstStep } = progress.lesson.metadata;
   if (progress.step === "over" && tryThis !== "" && !isEmbedded())
     return (
       <p className="large">
         Try this: <LinkButton onPress={() => tryLessonSuggestion(services)}>{tryThis}</LinkButton>
+        {firstStep === undefined ? null : " (plays the run)"}
       </p>
     );
   if (progress.step !== "answered" || question === undefined || truth === undefined) return null;

@@ -101,7 +101,8 @@ export function FollowUpLinks({ question, truth, guess }: OutcomeProps) {
         <li>
           <LinkButton onPress={() => tryGuess(services, trial)}>
             {trial.say === "" ? "Try your guess" : capitalize(trial.say)}
-          </LinkButton>
+          </LinkButton>{" "}
+          (plays the run)
         </li>
       )}
       {isMissed && hasOtherMode ? (

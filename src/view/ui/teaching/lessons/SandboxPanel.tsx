@@ -8,6 +8,7 @@ import { leaveSandbox } from "../../../controllers/lessons/lessonPlayback.ts";
 import { selectStory } from "../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";
+import { selectShownPlaying } from "../../../store/timeline/pendingActions.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { performAction } from "../../shared/actions/performAction.ts";
@@ -15,6 +16,7 @@ import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
+import { useLatestChoice } from "../../shared/hooks/useLatestChoice.ts";
 import { RecoveryButtons } from "../remedies/RecoveryButtons.tsx";
 import { useRealRunView } from "../whatIf/useRealRunView.ts";
 import { ChoiceButton } from "./AnswerControls.tsx";
@@ -32,7 +34,9 @@ import {
 /** Shows how many replicas a write waits for, with buttons to change the number if the mode allows it. */
 function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
-  const quorumSize = replicasToAcknowledge(cluster);
+  const [quorumSize, choose] = useLatestChoice(replicasToAcknowledge(cluster), (_, key: "+" | "-") =>
+    SANDBOX_ACTIONS[key](services),
+  );
   const step = (key: "+" | "-", name: string, next: number) => {
     const Icon = key === "+" ? Plus : Minus;
     const canStep = next >= 1 && next <= cluster.replicaCount;
@@ -41,7 +45,7 @@ function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
         type="button"
         className="lesson-step box stack place-centre"
         aria-label={name}
-        {...ariaButtonProps(canStep, () => void SANDBOX_ACTIONS[key](services))}
+        {...ariaButtonProps(canStep, () => choose(next, key))}
       >
         <Icon size="1em" aria-hidden="true" />
       </button>
@@ -95,9 +99,9 @@ export function describeSandbox(state: ViewState): { readonly title: string; rea
   return { title: description === "" ? "What if…" : description, more: "" };
 }
 
-function PlayLink() {
+export function PlayLink() {
   const services = useServices();
-  const isPlaying = useViewState(({ isPlaying: playing }) => playing);
+  const isPlaying = useViewState(selectShownPlaying);
   const Icon = isPlaying ? Pause : Play;
   return (
     <LinkButton isStandalone onPress={() => performAction(actionById("playPause"), services)}>

@@ -1,4 +1,5 @@
 /** A lesson's panel below the stage, with the text, answers and controls that the class sees. */
+
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import {
   getLessonPauseReason,
@@ -10,7 +11,7 @@ import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { LessonSearchResults } from "../lessons/LessonSearchResults.tsx";
 import { OtherModeLink } from "../lessons/QuestionOutcome.tsx";
-import { SandboxButtons } from "../lessons/SandboxPanel.tsx";
+import { PlayLink, SandboxButtons } from "../lessons/SandboxPanel.tsx";
 import { SceneMetricDisplay } from "../lessons/SceneMetricDisplay.tsx";
 import { openSandbox } from "../lessons/sandbox.ts";
 import { UnbrokenText } from "../lessons/UnbrokenText.tsx";
@@ -40,6 +41,7 @@ function LessonControls({ lecture }: { readonly lecture: LectureView }) {
   const answeredQuestion = progress?.step === "answered" ? getSceneQuestion(progress) : undefined;
   const canMark = useViewState((state) => getUpcomingShopKey(state) !== undefined);
   const isPausedByLesson = useViewState((state) => getLessonPauseReason(state) !== undefined);
+  const isSandbox = useViewState(isExploringLesson);
   return (
     <div className="present-steps stack flex-none text-centre">
       {talkingSince === null ? null : (
@@ -52,6 +54,7 @@ function LessonControls({ lecture }: { readonly lecture: LectureView }) {
           {next}
         </Button>
       )}
+      {isSandbox ? <PlayLink /> : null}
       {otherVote === "" ? null : <LinkButton onPress={() => toggleSecondVote(services)}>{otherVote}</LinkButton>}
       {canMark ? (
         <LinkButton onPress={() => handlePresenterInput(services, "tell")}>{lecture.room?.tell}</LinkButton>

@@ -160,7 +160,7 @@ export function CommonMistakeNote({ lecture, onTry }: { readonly lecture: Lectur
       <span className="votes-mistake medium">{refutation}</span>{" "}
       {trial === "" ? null : (
         <span className="small">
-          <LinkButton onPress={onTry}>R: {trial}</LinkButton>
+          <LinkButton onPress={onTry}>R: {trial}</LinkButton> (plays the run)
         </span>
       )}
     </p>

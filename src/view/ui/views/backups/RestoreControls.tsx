@@ -49,7 +49,7 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
     if (showsResult || isPlaying) choose(point.to);
     else void restoreCluster(services, point, category);
   };
-  const verb = isPlaying ? "Pause to restore" : "Restore";
+  const verb = isPlaying ? "Pause to restore" : "Restore and play";
   const lacksLog = replaysLog && !writes.some(({ backupAt }) => backupAt === point.backupAt);
   return (
     <>

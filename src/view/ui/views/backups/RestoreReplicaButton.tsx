@@ -1,4 +1,5 @@
 /** Restores one follower from the newest backup that has the deleted products. */
+
 import { nameOf } from "../../../../base/ids.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import type { Command } from "../../../../model/protocol/commands.ts";
@@ -8,6 +9,7 @@ import { playRun } from "../../../controllers/timeline/playback.ts";
 import { findLastIntactBackup } from "../../../narration/backups/backupStories.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+import { useReplacesStepOffer } from "../../shared/hooks/useReplacesStepOffer.ts";
 
 /** In a playing run, the products would be gone again before they could be drawn. */
 const pauseAndRestore = intention(async (turn, command: Command) => {
@@ -20,8 +22,10 @@ export function RestoreReplicaButton({ overview }: { readonly overview: BackupOv
   const only = useViewState(({ replicas }) => replicas.findLast(({ role }) => role !== "leader")?.replicaId);
   const isPlaying = useViewState((state) => state.isPlaying);
   const backup = findLastIntactBackup(overview);
-  if (only === undefined || backup === undefined || overview.problem !== undefined) return null;
+  const isShown = only !== undefined && backup !== undefined && overview.problem === undefined;
   const isWaiting = !isPlaying && overview.restore?.at === overview.at;
+  useReplacesStepOffer(isShown && isWaiting);
+  if (!isShown) return null;
   const command: Command = { kind: "restoreBackup", to: backup.to, replayLog: false, only };
   return (
     <Button onClick={() => void (isWaiting ? playRun(services) : pauseAndRestore(services, command))}>

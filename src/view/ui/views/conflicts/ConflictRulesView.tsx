@@ -2,7 +2,9 @@
  * Compares conflict resolution rules after both sides of a partition wrote the same item. It replaces the stage with
  * the two versions and one column per rule. Keys 1 to 4 continue the run with that rule.
  */
+
 import { selectSupports } from "../../../store/featureSupport.ts";
+import { useLatestChoice } from "../../shared/hooks/useLatestChoice.ts";
 import "./conflicts.css";
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
@@ -130,7 +132,9 @@ function Columns({ context, config }: { readonly context: ConflictContext; reado
     ({ conflict, disconnectedLinks }) => conflict?.since !== undefined && disconnectedLinks.length === 0,
   );
   const { conflict, sides } = context;
-  const currentRule = leaderlessConfigOf(config.cluster).conflictRule;
+  const [currentRule, chooseRule] = useLatestChoice(leaderlessConfigOf(config.cluster).conflictRule, (rule) =>
+    setConflictRule(services, rule),
+  );
   const [earlier, later] = conflict.texts;
   const region = config.cluster.regions.find(
     ({ replicas }) => earlier !== undefined && replicas.includes(earlier.writer),
@@ -153,7 +157,7 @@ function Columns({ context, config }: { readonly context: ConflictContext; reado
         digit={index + 1}
         isChosen={rule === currentRule}
         context={context}
-        onChoose={() => void setConflictRule(services, rule)}
+        onChoose={() => chooseRule(rule)}
         onNewer={canBeNewer ? onNewer : undefined}
       />
     );

@@ -6,13 +6,13 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { type Micros, seconds } from "../../../../../src/base/units.ts";
 import type { UserSearch } from "../../../../../src/model/protocol/requests/receipt.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { FrameSource } from "../../../../../src/view/store/frameSource.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../../../src/view/store/search/searchState.ts";
 import { createViewStore, type ViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { AppContext } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { LiveRegion } from "../../../../../src/view/ui/shell/notices/LiveRegion.tsx";
 import { ResultsAnnouncer } from "../../../../../src/view/ui/shell/panels/search/ResultsAnnouncer.tsx";
 import "../../../../../src/view/ui/shell/notices/eventAnnouncements.ts";
+import { connectRun } from "../../../../support/connectRun.ts";
 import { FakeSession } from "../../../../support/fakeSession.ts";
 import { c1, r1, r2 } from "../../../../support/frameBuilders.ts";
 import { inlineServices } from "../../../../support/inlineServices.ts";
@@ -20,12 +20,7 @@ import { renderApp } from "../../../../support/renderApp.tsx";
 import { done } from "../../../store/eventFixtures.ts";
 
 function within(store: ViewStore, children: ReactNode) {
-  const services = {
-    session: new FakeSession({}),
-    frames: new FrameSource(),
-    store,
-    ...inlineServices,
-  };
+  const services = { ...connectRun(new FakeSession({}), store), ...inlineServices };
   return <AppContext value={services}>{children}</AppContext>;
 }
 

@@ -5,12 +5,13 @@ import { ZERO } from "../../../../../base/units.ts";
 import { hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
 import { leaderlessConfigOf } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../../../../model/protocol/leaderless/leaderless.ts";
+import { toggleTraffic } from "../../../../controllers/config/otherTraffic.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../../controllers/intentions/intention.ts";
 import { changeLeaderlessSettings } from "../../../../controllers/leaderless/leaderlessSettings.ts";
 import { setClockBack } from "../../../../controllers/leaderless/slowClock.ts";
 import { displayName } from "../../../../names/shownNames.ts";
 import { hasTraffic } from "../../../../store/traffic.ts";
-import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { SloppyQuorumSwitch } from "../../../shared/controls/SloppyQuorumSwitch.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
@@ -57,17 +58,26 @@ function SlowClockSwitch({ item, client }: RequestProps): ReactNode {
   );
 }
 
+const setTraffic = intention(async (turn, isOn: boolean) => {
+  const { config } = turn.store.getState();
+  if (config !== undefined && hasTraffic(config.workload) !== isOn) await toggleTraffic(turn);
+});
+
 /** The switches that decide a demonstration come first, because a presentation may have room for only one row. */
 export function RunSwitches(props: RequestProps): ReactNode {
   const config = useViewState((state) => state.config);
-  const { perform } = useAction("traffic");
+  const services = useServices();
   if (config === undefined) return null;
   const settings = hasLeader(config.cluster) ? undefined : leaderlessConfigOf(config.cluster);
   return (
     <div className="write-switches stack two-columns border-above">
       <SloppyQuorumSwitch cluster={config.cluster} />
       {settings?.conflictRule === "lastWrite" ? <SlowClockSwitch {...props} /> : null}
-      <SwitchField label="Other traffic" isOn={hasTraffic(config.workload)} onChange={perform} />
+      <SwitchField
+        label="Other traffic"
+        isOn={hasTraffic(config.workload)}
+        onChange={(isOn) => void setTraffic(services, isOn)}
+      />
       {settings && <RepairSwitches settings={settings} />}
     </div>
   );

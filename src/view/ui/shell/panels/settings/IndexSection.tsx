@@ -1,5 +1,6 @@
 /** Settings for exact or HNSW search, with a report of each replica's recall. */
 
+import type { ReplicaId } from "../../../../../base/ids.ts";
 import { describeIndexMemory } from "../../../../../data/datasets/memoryEstimate.ts";
 import type { RunConfig, SearchIndexConfig } from "../../../../../model/protocol/config/config.ts";
 import { DEFAULT_INDEX } from "../../../../../model/protocol/config/defaults.ts";
@@ -10,7 +11,6 @@ import type {
   ReplicaIndexReport,
 } from "../../../../../model/protocol/search/indexReports.ts";
 import { changeConfig } from "../../../../controllers/config/changeConfig.ts";
-import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { openSearch } from "../../../../controllers/search/search.ts";
 import { createVectorQuery } from "../../../../controllers/search/searchQueries.ts";
 import { displayName } from "../../../../names/shownNames.ts";
@@ -18,6 +18,7 @@ import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
+import { useLatestChoice } from "../../../shared/hooks/useLatestChoice.ts";
 import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
 import { buildSetIndexCommand, INDEX_SETTINGS, indexedReplicas, toggleIndexedReplica } from "./indexSettings.ts";
 import { NumberSettingField } from "./NumberSettingField.tsx";
@@ -37,9 +38,16 @@ interface IndexProps {
   readonly index: SearchIndexConfig;
 }
 
-function ReplicaChoice({ index }: IndexProps) {
+function ReplicaChoice(props: IndexProps) {
   const services = useServices();
   const present = useReplicaIds();
+  const [index, choose] = useLatestChoice(props.index, (_, id: ReplicaId, isOn: boolean) =>
+    changeConfig(services, ({ cluster: { searchIndex } }) => {
+      if (searchIndex === undefined || indexedReplicas(searchIndex, present).includes(id) === isOn) return undefined;
+      const changed = toggleIndexedReplica(searchIndex, id, present);
+      return changed && buildSetIndexCommand(changed);
+    }),
+  );
   const indexed = indexedReplicas(index, present);
   return (
     <fieldset className="flex wrap">
@@ -52,14 +60,7 @@ function ReplicaChoice({ index }: IndexProps) {
             key={id}
             className="inverts"
             aria-pressed={isOn}
-            {...ariaButtonProps(
-              next !== undefined,
-              () =>
-                void changeConfig(services, ({ cluster: { searchIndex } }) => {
-                  const changed = searchIndex && toggleIndexedReplica(searchIndex, id, present);
-                  return changed && buildSetIndexCommand(changed);
-                }),
-            )}
+            {...ariaButtonProps(next !== undefined, () => next && choose(next, id, !isOn))}
           >
             {displayName(id)}
           </Button>
@@ -208,7 +209,10 @@ export function IndexSection({ config }: { readonly config: RunConfig }) {
   const { cluster } = config;
   const index = cluster.searchIndex;
   const choose = (kind: (typeof KINDS)[number]["value"]) =>
-    void dispatchCommand(services, buildSetIndexCommand(kind === "exact" ? undefined : DEFAULT_INDEX));
+    void changeConfig(services, ({ cluster: { searchIndex } }) => {
+      const next = kind === "exact" ? undefined : (searchIndex ?? DEFAULT_INDEX);
+      return next === searchIndex ? undefined : buildSetIndexCommand(next);
+    });
   return (
     <SettingsSection title={TITLE} summary={index === undefined ? "exact" : `HNSW, ef ${index.ef}`}>
       <SegmentedControl

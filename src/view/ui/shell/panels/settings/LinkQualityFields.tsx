@@ -114,7 +114,11 @@ interface MixtureProps extends LatencyProps {
 function MixtureFields({ scope, config, lens, model }: MixtureProps) {
   const change = useChangeQuality(scope);
   const { parts } = model;
-  const setParts = (next: typeof parts) => change((quality) => lens.set(quality, { kind: "mixture", parts: next }));
+  const changeParts = (update: (before: typeof parts) => typeof parts) =>
+    change((quality) => {
+      const newest = lens.get(quality);
+      return newest.kind === "mixture" ? lens.set(quality, { kind: "mixture", parts: update(newest.parts) }) : quality;
+    });
   return (
     <>
       {parts.map((part, index) => (
@@ -125,13 +129,13 @@ function MixtureFields({ scope, config, lens, model }: MixtureProps) {
           <NumberSettingField setting={weightSetting(scope, lens, index)} config={config} />
           <LatencyFields scope={scope} config={config} lens={mixturePartLens(lens, index)} isMixturePart />
           {parts.length > 1 ? (
-            <Button onClick={() => setParts(parts.filter((_, position) => position !== index))}>
+            <Button onClick={() => changeParts((newest) => newest.toSpliced(index, 1))}>
               Remove component {index + 1}
             </Button>
           ) : null}
         </fieldset>
       ))}
-      <Button onClick={() => setParts([...parts, ...parts.slice(-1)])}>Add a component</Button>
+      <Button onClick={() => changeParts((newest) => [...newest, ...newest.slice(-1)])}>Add a component</Button>
     </>
   );
 }

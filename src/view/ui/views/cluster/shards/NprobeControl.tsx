@@ -1,13 +1,16 @@
 /** Lets the user choose how many shards a search queries (nprobe), and plots the trade-off with recall. */
+
 import { useMemo } from "react";
 import { probeResults } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { intention } from "../../../../controllers/intentions/intention.ts";
 import { toggleShardingStrategy } from "../../../../controllers/shards/shardSettings.ts";
 import { describeProbeTradeoff } from "../../../../narration/shards/shardedSearchText.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
 import { trackPointer } from "../../../shared/controls/trackPointer.ts";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
+import { useLatestChoice } from "../../../shared/hooks/useLatestChoice.ts";
 
 const CURVE = { width: 280, height: 130, left: 34, right: 10, top: 10, bottom: 22 } as const;
 
@@ -53,6 +56,12 @@ function RecallCurve({ probes, nprobe, onAsk }: CurveProps) {
   );
 }
 
+const chooseNprobe = intention(async (turn, count: number) => {
+  const shards = turn.store.getState().sharded?.config;
+  if (count === (shards?.nprobe ?? shards?.count)) return;
+  await dispatchCommand(turn, { kind: "setNprobe", nprobe: count === shards?.count ? undefined : count });
+});
+
 /** nprobe applies only when items are sharded by similarity. Otherwise this offers to switch to that scheme. */
 export function NprobeControl() {
   const services = useServices();
@@ -60,12 +69,11 @@ export function NprobeControl() {
   const answers = useViewState(({ sharded }) => sharded?.answers);
   const isOnMap = useViewState(({ view }) => view === "map");
   const probes = useMemo(() => probeResults(answers ?? []), [answers]);
+  const [nprobe, setNprobe] = useLatestChoice(shards?.nprobe ?? shards?.count ?? 1, (count) =>
+    chooseNprobe(services, count),
+  );
   if (shards === undefined || shards.count === 1) return null;
   const isBySimilarity = shards.by === "nearness";
-  const nprobe = shards.nprobe ?? shards.count;
-  const setNprobe = (count: number) => {
-    void dispatchCommand(services, { kind: "setNprobe", nprobe: count === shards.count ? undefined : count });
-  };
   const choices = [1, 2, 3, Math.ceil(shards.count / 2), shards.count].filter((count) => count <= shards.count);
   const counts = new Set(choices.sort((a, b) => a - b).map(String));
   const probe = probes[nprobe - 1];

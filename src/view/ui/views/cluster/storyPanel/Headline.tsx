@@ -5,6 +5,7 @@ import { type Story, type StoryButton, selectStory } from "../../../../narration
 import { formatStoryText } from "../../../../narration/storyPhrases.ts";
 import { useEqualViewState, useServices } from "../../../shared/hooks/appContext.ts";
 import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
+import { useReplacesStepOffer } from "../../../shared/hooks/useReplacesStepOffer.ts";
 
 function StepButton({
   step: { label, action },
@@ -25,6 +26,7 @@ function StepButton({
 export function StoryHeadline({ story }: { readonly story: Story }) {
   const reason = formatStoryText(story);
   const { headline, secondaryButton, causesButton, question, button, note } = story;
+  useReplacesStepOffer(button?.action.kind === "play");
   usePublishStory({ ...story, reason });
   return (
     <div className="headline stack justify-start grow scroll-y">

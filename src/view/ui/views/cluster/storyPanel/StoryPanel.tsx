@@ -1,4 +1,5 @@
 /** The story on the stage: what happened, why, the next question, and a button that answers the question. */
+import { useReplacesStepOffer } from "../../../shared/hooks/useReplacesStepOffer.ts";
 import "./steps.css";
 import type { ReactNode } from "react";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
@@ -52,6 +53,8 @@ export function StoryLayout({ story, footer, fallback, isOfSearch = false }: Sto
         <LinkButton onPress={() => performStoryAction(services, button.action)}>{button.label}</LinkButton>
       </>
     );
+  const isStepInSight = useViewState(({ view, layout }) => view === "stage" && (isOfSearch || !layout.sidePanel));
+  useReplacesStepOffer(step?.action.kind === "play" && fallback === undefined && isStepInSight);
   usePublishStory({ ...story, reason, question: fallback === undefined ? question : undefined });
   return (
     <section className="steps" aria-label="What happens" ref={keepTextFitted}>

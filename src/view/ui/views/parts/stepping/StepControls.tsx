@@ -8,12 +8,14 @@ import { type StepSubject, takeStep } from "../../../../controllers/steps/steps.
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { awaitsFirstWrite } from "../../../../store/following/followedItem.ts";
+import { selectShownPlaying } from "../../../../store/timeline/pendingActions.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { isMessageDiagram } from "../../../../store/views.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useEqualViewState, useServices, useViewState } from "../../../shared/hooks/appContext.ts";
+import { useReplacesStepOffer } from "../../../shared/hooks/useReplacesStepOffer.ts";
 import "./steppingPanel.css";
 
 function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
@@ -61,7 +63,8 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
   const subject: StepSubject = hasItem && !showsAll ? "item" : "cluster";
   const followsItem = subject === "item";
   const services = useServices();
-  const isPlaying = useViewState(({ isPlaying: playing }) => playing);
+  const isPlaying = useViewState(selectShownPlaying);
+  useReplacesStepOffer();
   const isAtEnd = useViewState((state) => (followsItem ? hasNoNextStep(state) : state.stepOutcome?.isAtEnd));
   const canGoBack = useViewState(({ followedItem, virtualNow }) =>
     followsItem ? (followedItem?.stepCount ?? 0) > (followedItem?.isAtStep ? 1 : 0) : virtualNow > 0,
