@@ -10,7 +10,7 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 
 /** Names the violated guarantee, and offers a button that returns to the user's previous position. */
-export function RewindBanner() {
+export default function RewindBanner() {
   const services = useServices();
   const shownViolation = useViewState((state) => state.shownViolation);
   const isAtViolation = useViewState((state) => state.virtualNow === state.shownViolation?.at && !state.isPlaying);

@@ -10,12 +10,12 @@ import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { NoticeCard } from "./NoticeCard.tsx";
 import { RunLoadingCard } from "./ProgressCard.tsx";
-import { RewindBanner } from "./RewindBanner.tsx";
 import { ScenarioCard } from "./ScenarioCard.tsx";
 
 /** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
 const IndexingCard = lazyComponent("The indexing progress", () => import("./IndexingCard.tsx"));
 
+const RewindBanner = lazyComponent("The violation’s banner", () => import("./RewindBanner.tsx"));
 const StepOffer = lazyComponent("The step buttons", () => import("../../shared/controls/StepOffer.tsx"), {
   isQuiet: true,
 });
