@@ -1,4 +1,5 @@
 /** Runs the replay behind an open or a seek in time slices, so that the UI can show progress and cancel it. */
+import { assert } from "../base/assert.ts";
 import type { SerialQueue } from "../base/serialQueue.ts";
 import { throttleCheck } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
@@ -44,9 +45,15 @@ export class ReplayRunner {
     return this.#inProgress?.replay.indexProgress;
   }
 
+  /** A change during a replay would be lost with the run that the replay replaces. */
+  assertIdle(): void {
+    assert(this.#inProgress === undefined, "nothing changes the run during a replay");
+  }
+
   /** Runs the job that `createJob` returns. Resolves to false if it is cancelled. */
   async run(createJob: () => Promise<ReplayJob>): Promise<boolean> {
     const job = await this.#queue.enqueue(async () => {
+      this.assertIdle();
       const newJob = await createJob();
       // The session may have closed during planning.
       if (this.#isClosed) return false;

@@ -323,6 +323,7 @@ export class HostedSession implements ControllableSession {
 
   /** Like {@link command}, but also returns the command as recorded in the run's inputs. */
   record(command: UserCommand, shard?: number): Promise<RecordedOutcome> {
+    this.#replayRunner.assertIdle();
     const applyQueued = async () => {
       const { run, navigator } = this.#player.requireRun();
       const execute = async () => {

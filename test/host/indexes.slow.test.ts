@@ -341,10 +341,6 @@ describe("a large index", () => {
       ({ loadProgress: under, indexProgress: indexing }) => under !== undefined && indexing !== undefined,
     );
     expect(waiting[0]?.canCancel).toBe(true);
-    expect(await session.command({ kind: "setSearchIndex", index })).toMatchObject({
-      isAccepted: false,
-      problem: { field: "run" },
-    });
     await opening;
     const seen = await pullUntil(session, ({ virtualNow }) => virtualNow > seconds(2.3));
     expectGrowing(

@@ -1,11 +1,10 @@
-// Tests opening a run: progress, cancellation, races and opening at a specific event.
+// Tests opening a run: progress, cancellation and opening at a specific event.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { assertDefined } from "../../src/base/assert.ts";
 import { clientIds, replicaId } from "../../src/base/ids.ts";
-import { micros, seconds, ZERO } from "../../src/base/units.ts";
+import { micros, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
-import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
@@ -13,7 +12,6 @@ import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { caseCount } from "../support/cases.ts";
 import { InlineHost } from "../support/inlineHost.ts";
-import { ChannelProvider } from "./channelProvider.ts";
 import { pullUntil } from "./session.contract.ts";
 
 const FAR = seconds(100_000);
@@ -39,7 +37,7 @@ describe("a slow open", () => {
       session,
       ({ loadProgress }) => (loadProgress?.reachedAt ?? 0) > (first.loadProgress?.reachedAt ?? 0),
     );
-    expect(second).toMatchObject({ runId: first.runId, virtualNow: first.virtualNow, isPlaying: false });
+    expect(second).toMatchObject({ runId: first.runId, virtualNow: first.virtualNow, isPlaying: true });
     await session.cancelOpening();
     expect(await opened).toBe(false);
   });
@@ -49,7 +47,6 @@ describe("a slow open", () => {
     const before = await session.query("hashNow");
     const opened = session.open(busy, FAR);
     expect((await session.pull()).loadProgress).toBeDefined();
-    expect(await session.command({ kind: "crash", replicaId: replicaId(1) })).toMatchObject({ isAccepted: false });
     await session.cancelOpening();
     expect(await opened).toBe(false);
     expect(await session.pull()).toMatchObject({ loadProgress: undefined, runError: undefined });
@@ -57,13 +54,14 @@ describe("a slow open", () => {
     expect(await session.command({ kind: "crash", replicaId: replicaId(1) })).toMatchObject({ isAccepted: true });
   });
 
-  it("is superseded by a later open", async () => {
+  it("allows no other change before it has ended", async () => {
     const session = await aSession();
-    const first = session.open(busy, FAR);
-    const second = session.open(busy, seconds(7));
-    expect(await second).toBe(true);
-    expect(await first).toBe(false);
-    expect(await session.pull()).toMatchObject({ virtualNow: seconds(7), loadProgress: undefined });
+    const opened = session.open(busy, FAR);
+    expect((await session.pull()).loadProgress).toBeDefined();
+    await expect(session.open(busy, seconds(7))).rejects.toThrow("during a replay");
+    await expect(session.command({ kind: "heal" })).rejects.toThrow("during a replay");
+    await session.cancelOpening();
+    expect(await opened).toBe(false);
   });
 
   it("does nothing if the session closes first", async () => {
@@ -82,40 +80,14 @@ describe("a slow open", () => {
   });
 });
 
-describe("two overlapping opens", () => {
-  /** Advances on every reading, so that even a short replay takes several slices. */
-  const createFastClock = () => {
-    let now = 0;
-    return {
-      now: () => {
-        now += 20;
-        return now;
-      },
-      after: (_: number, run: () => void) => {
-        const handle = setImmediate(run);
-        return () => clearImmediate(handle);
-      },
-    };
-  };
-
-  it("end with the second run, even if the first finished while queued", async () => {
-    // With channels, a step blocks the queue until the replicas reply.
-    const session = new HostedSession({
-      host: new PortHost(new ChannelProvider()),
-      datasetByName,
-      clock: createFastClock(),
-    });
-    onTestFinished(() => session.close());
-    await session.pause();
-    await session.open(defaultInputs(), seconds(1));
-    const first = session.open(busy, seconds(2));
-    const steps = [session.step(), session.step()];
-    const second = session.open(defaultInputs(), ZERO);
-    await Promise.allSettled(steps);
-    expect(await second).toBe(true);
-    expect(await first).toBe(false);
-    expect((await session.inputs()).inputs.config.seed).toBe(defaultInputs().config.seed);
-  });
+it("holds a run still while it is frozen, and reports that it plays", async () => {
+  const session = await aSession();
+  await session.setFrozen(true);
+  await Promise.all([session.setPlaybackRate(100), session.play()]);
+  for (let pull = 0; pull < 20; pull += 1)
+    expect(await session.pull()).toMatchObject({ virtualNow: FIRST_RUN_START_TIME, isPlaying: true });
+  await session.setFrozen(false);
+  await pullUntil(session, ({ virtualNow }) => virtualNow > FIRST_RUN_START_TIME);
 });
 
 describe("a run opened right after one event", () => {

@@ -217,12 +217,4 @@ describe("seeking", () => {
     const { inputs } = await session.inputs();
     expect((await session.pull()).runHash).toBe(replay(inputs, dataset, seconds(9)).hash());
   });
-
-  it("honours only the last of several seeks", async () => {
-    const session = await aSession();
-    await session.runTo(seconds(30));
-    const seeks = [12, 25, 8, 17].map((at) => session.seek(seconds(at)));
-    expect(await Promise.all(seeks)).toEqual([false, false, false, true]);
-    expect((await session.pull()).virtualNow).toBe(seconds(17));
-  });
 });

@@ -4,6 +4,7 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { loadBuiltInScenario } from "../../../src/data/scenarios/loadBuiltIn.ts";
 import { tryCommand } from "../../../src/view/controllers/dispatchCommand.ts";
+import { intention } from "../../../src/view/controllers/intentions/intention.ts";
 import { builtInToLoadedScenario } from "../../../src/view/controllers/lessons/builtInScenario.ts";
 import { endScriptedElections } from "../../../src/view/controllers/replication/undoTimeouts.ts";
 import { endScript, restartRun, startLesson, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
@@ -66,7 +67,7 @@ describe("a scenario's script", () => {
       );
       await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(1)));
       page.store.patchState({ scenario });
-      await endScriptedElections(page);
+      await intention(endScriptedElections)(page);
       expect((await page.session.inputs()).inputs.commands).toHaveLength(count);
     },
   );

@@ -60,7 +60,7 @@ async function replayFrom(
   await rewriteRun(services, (before, now) => {
     const inputs = change(before, now);
     if (inputs === undefined) return undefined;
-    const notice = `${name}: the run continues from ${formatClock(at)}. The earlier run is kept as`;
+    const notice = `${name}: the run is back at ${formatClock(at)}. The earlier run is kept as`;
     return {
       inputs,
       at,

@@ -25,9 +25,12 @@ const readNotice = ({ store }: HeadlessPage) => store.getState().notice?.text;
 
 /** Keeps the queue busy until the returned function is called. */
 function block(page: HeadlessPage): () => void {
-  const { promise, resolve } = Promise.withResolvers<void>();
-  void intention(() => promise)(page);
-  return resolve;
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  void intention(() => released)(page);
+  return release;
 }
 
 /** Starts a replay that would take minutes. */

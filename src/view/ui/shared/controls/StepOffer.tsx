@@ -1,5 +1,6 @@
 /** An action leaves a paused run paused. These buttons then offer the way on. */
 import type { ReactNode } from "react";
+import { useRootAttribute } from "../hooks/useRootAttribute.ts";
 import { useAction } from "./ActionButton.tsx";
 import { Button } from "./Button.tsx";
 import "./stepOffer.css";
@@ -10,6 +11,7 @@ export function NextStepButton(): ReactNode {
 
 export default function StepOffer(): ReactNode {
   const { perform: play } = useAction("playPause");
+  useRootAttribute("offer", "");
   return (
     <div className="step-offer row wrap" role="group" aria-label="The run is paused">
       <p className="muted">Paused</p>
