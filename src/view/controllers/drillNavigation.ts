@@ -1,6 +1,5 @@
 /** Moves between the stage, the failover drill's table and the runs that the table opens. */
 import { isWatchingDrillRun } from "../store/layout/layers.ts";
-import { getStopTime, selectLessonProgress } from "../store/lessons/lessonProgress.ts";
 import { findOwnRun } from "../store/timeline/undoActions.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { intention } from "./intentions/intention.ts";
@@ -19,9 +18,6 @@ const restoreOwnRun = intention(async (turn) => {
   if (ownRun === undefined || state.scenario?.drillResult === undefined) return;
   if (!(await replaceRun(turn, { ...ownRun, view: undefined, rate: ownRun.playback?.rate }, "", false))) return;
   state.drillRunClosed(ownRun, state.undoRuns);
-  // Opening a run has removed the limit that stops a lesson at its next scene.
-  const progress = selectLessonProgress(store.getState());
-  if (progress !== undefined) await turn.run.holdAt(getStopTime(progress));
 });
 
 /** Shows the table. If one of its runs is open, the user's own run returns behind the table. */

@@ -4,11 +4,11 @@ import { markAllScripted } from "../../data/scenarios/actions/scriptedCommands.t
 import { checkScenario, compileScenario } from "../../data/scenarios/scenario.ts";
 import type { DiagramName } from "../../model/protocol/lessons/diagrams.ts";
 import { REAL_RATE } from "../layout/timeline/playbackSpeeds.ts";
-import { replaceRun } from "./runLifecycle.ts";
-import type { AppServices } from "./services.ts";
+import { intention } from "./intentions/intention.ts";
+import { replaceRun, withCurrentPause } from "./runLifecycle.ts";
 
-/** Plays at real speed from the file's `view.at`. Undo restores the previous run, speed and view. */
-export async function openPreparedRun(services: AppServices, file: unknown, diagram: DiagramName): Promise<void> {
+/** Opens at real speed from the file's `view.at`. Undo restores the previous run, speed and view. */
+export const openPreparedRun = intention(async (turn, file: unknown, diagram: DiagramName) => {
   const checked = checkScenario(file);
   const compiled = checked.ok ? compileScenario(checked.value, {}) : checked;
   if (!compiled.ok) throw new Error(`The prepared run cannot be opened: ${compiled.problem}`);
@@ -16,8 +16,8 @@ export async function openPreparedRun(services: AppServices, file: unknown, diag
   const inputs = markAllScripted({ config, commands });
   const playback = { rate: REAL_RATE, playing: true };
   await replaceRun(
-    services,
-    { inputs, at: view.at, view: diagram, playback },
+    turn,
+    withCurrentPause(turn, { inputs, at: view.at, view: diagram, playback }),
     `Started “${title}”. It is an example run, and Undo brings yours back.`,
   );
-}
+});

@@ -63,8 +63,9 @@ async function openSavedRun(turn: Turn, saved: SavedRun, replacement: Replacemen
   // A lesson chooses its own view.
   if (saved.view !== undefined && saved.scenario?.lesson === undefined) store.getState().startView(saved.view);
   if (initialView !== undefined) await showInitialView(turn, initialView);
-  // A run that was paused only to show a violation was not paused by the user.
-  if (!opensPaused && (playback?.playing || shownViolation?.wasPlaying)) await run.play();
+  // Undo keeps the user's own pause, but not the pause of a lesson or of a shown violation.
+  const resumes = (playback?.playing && (isStart || scenario !== undefined)) || shownViolation?.wasPlaying;
+  if (resumes && !opensPaused) await run.play();
   return true;
 }
 
@@ -239,7 +240,9 @@ export const startDefaultRun = intention(async (turn) => {
 export const leaveLessons = intention(async (turn) => {
   const { store } = turn;
   const { undoRuns, scenario, lessonDraft } = store.getState();
-  const isTried = lessonDraft !== undefined && scenario?.name === lessonDraft.id;
+  // An earlier press has already left the lesson.
+  if (scenario === undefined) return;
+  const isTried = lessonDraft !== undefined && scenario.name === lessonDraft.id;
   const ownRun = undoRuns.findLast((saved) =>
     isTried ? saved.scenario?.name !== scenario.name : saved.scenario === undefined,
   );

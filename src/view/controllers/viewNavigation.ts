@@ -1,9 +1,15 @@
-/** Opens a search result on the map. */
+/** Opens a shard, or a search result on the map. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { predictRead } from "../store/search/readPrediction.ts";
 import { selectSearchingClient, selectSentSearch } from "../store/search/searchPanel.ts";
 import { isShardOverview } from "../store/shards/shardSelection.ts";
+import { intention } from "./intentions/intention.ts";
 import type { AppServices } from "./services.ts";
+
+/** The shown shard decides which machine a command means, so it changes only after the commands that wait. */
+export const showShard = intention(async ({ store }, shard: number | undefined) => store.getState().showShard(shard), {
+  isBlind: true,
+});
 
 /** The replica whose results the search panel shows. Undefined if they are merged from several shards. */
 function findShownReplica({ store, frames }: Pick<AppServices, "store" | "frames">): ReplicaId | undefined {

@@ -7,6 +7,7 @@ import { assert, assertDefined } from "../../../base/assert.ts";
 import { type Micros, maxTime } from "../../../base/units.ts";
 import type { ClusterSession, CommandOutcome } from "../../../model/protocol/session.ts";
 import type { FrameFeed } from "../../store/frameFeed.ts";
+import { getStopTime, selectLessonProgress } from "../../store/lessons/lessonProgress.ts";
 import type { RoutedCommand } from "../../store/shards/machineCommands.ts";
 import type { Branch } from "../../store/timeline/branch.ts";
 import type { UndoableChange } from "../../store/timeline/undoHistory.ts";
@@ -159,13 +160,24 @@ export class RunTransaction implements Playback {
   async #open({ inputs, at, end = at }: SavedRun, onOpened?: () => void): Promise<boolean> {
     if (!(await this.#compute(this.#session.open(inputs, maxTime(at, end))))) return false;
     onOpened?.();
-    if (end <= at) return true;
-    // The timeline learns of the later leaders only from a frame at the end.
-    await this.refresh();
-    const { isPlaying } = this.#store.getState();
-    await this.#session.seek(at);
-    if (isPlaying) await this.#session.play();
+    if (end > at) {
+      // The timeline learns of the later leaders only from a frame at the end.
+      await this.refresh();
+      const { isPlaying } = this.#store.getState();
+      // The former run is gone, so it is too late to cancel.
+      if (!(await this.#session.seek(at))) await this.#session.seek(at);
+      if (isPlaying) await this.#session.play();
+    }
+    await this.restoreLimit();
     return true;
+  }
+
+  /** Stops the run at the end of the open puzzle, or at the open lesson's next scene. Opening a run removes that limit. */
+  async restoreLimit(): Promise<void> {
+    const state = this.#store.getState();
+    const progress = selectLessonProgress(state);
+    const limit = state.scenario?.puzzle?.until ?? (progress && getStopTime(progress));
+    if (limit !== undefined) await this.holdAt(limit);
   }
 
   /** Awaits a replay. If the user cancels it, the run plays or pauses as it did before the intention. */

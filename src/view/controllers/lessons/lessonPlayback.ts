@@ -42,19 +42,17 @@ function formatGuesses({ lesson, guesses }: LessonProgress): readonly string[] {
   });
 }
 
-/** Shows a step at once, and moves the run to its stop time when that has its turn. */
-function showStep(services: AppServices, progress: LessonProgress): Promise<void> {
-  const { store } = services;
+/** Shows a step and moves the run to its stop time. */
+function showStep(turn: Turn, progress: LessonProgress): Promise<void> {
+  const { store } = turn;
   store.getState().showLessonStep(progress);
   if (progress.step === "over") saveCompletedLesson(store.getState().scenario?.name ?? "", formatGuesses(progress));
-  return moveRun(services, progress);
+  return moveRun(turn, progress);
 }
 
 /** Plays or seeks to the step's stop time, and holds the run there. */
 const moveRun = intention(async ({ run, store }, progress: LessonProgress) => {
-  const { scenario, virtualNow: now, isPlaying } = store.getState();
-  // An earlier action has left the lesson.
-  if (scenario?.lesson !== progress.lesson) return;
+  const { virtualNow: now, isPlaying } = store.getState();
   const goal = getStopTime(progress);
   await run.holdAt(goal);
   if (goal === undefined) return;
@@ -218,13 +216,16 @@ export async function leaveSandbox(services: AppServices): Promise<void> {
 }
 
 /** Applies a state transition to the current lesson. */
-function step(services: AppServices, move: (progress: LessonProgress) => LessonProgress): void {
-  const progress = selectLessonProgress(services.store.getState());
-  const next = progress && move(progress);
-  if (next === undefined || next === progress) return;
-  services.store.getState().clearTemporaryNotice();
-  void showStep(services, next);
-}
+const step = intention(
+  async (turn, move: (progress: LessonProgress) => LessonProgress) => {
+    const progress = selectLessonProgress(turn.store.getState());
+    const next = progress && move(progress);
+    if (next === undefined || next === progress) return;
+    turn.store.getState().clearTemporaryNotice();
+    await showStep(turn, next);
+  },
+  { isBlind: true },
+);
 
 /** Returns the parent lesson once a side run has reached its last step. */
 export function getLessonToReturnTo(state: ViewState): LoadedScenario["suspendedLesson"] {
@@ -233,37 +234,35 @@ export function getLessonToReturnTo(state: ViewState): LoadedScenario["suspended
   return isAtEnd ? state.scenario?.suspendedLesson : undefined;
 }
 
-const jumpToStop = intention(async ({ run, store }, { lesson }: LessonProgress, goal: Micros) => {
-  const { scenario, virtualNow, isPlaying } = store.getState();
-  if (scenario?.lesson === lesson && (virtualNow !== goal || isPlaying)) await run.seek(goal);
+const jumpToStop = intention(async ({ run }, goal: Micros) => {
+  await run.seek(goal);
+  // The lesson arrives at its stop when the store shows the run there.
+  await run.refresh();
 });
 
 /** Advances the lesson, but never past an unanswered question. If the run is playing towards a stop, seeks there. */
-export function goToNextLessonStep(services: AppServices): void {
-  // The current step's view has not rendered yet.
-  if (services.store.getState().isAwaitingView) return;
-  const progress = selectLessonProgress(services.store.getState());
-  const suspendedLesson = getLessonToReturnTo(services.store.getState());
-  if (suspendedLesson !== undefined) {
-    void playLesson(
-      services,
-      { ...suspendedLesson.scenario, lesson: suspendedLesson.progress.lesson },
-      suspendedLesson.progress,
-    );
-    return;
-  }
-  const goal = progress && isPlayingToStop(progress) ? getStopTime(progress) : undefined;
-  if (progress === undefined || goal === undefined) step(services, nextScene);
-  else void jumpToStop(services, progress, goal);
-}
+export const goToNextLessonStep = intention(
+  async (turn) => {
+    const state = turn.store.getState();
+    // The current step's view has not rendered yet.
+    if (state.isAwaitingView) return;
+    const progress = selectLessonProgress(state);
+    const left = getLessonToReturnTo(state);
+    if (left !== undefined)
+      return await playLesson(turn, { ...left.scenario, lesson: left.progress.lesson }, left.progress);
+    const goal = progress && isPlayingToStop(progress) ? getStopTime(progress) : undefined;
+    await (goal === undefined ? step(turn, nextScene) : jumpToStop(turn, goal));
+  },
+  { isBlind: true },
+);
 
-export function goToPreviousLessonStep(services: AppServices): void {
-  step(services, previousScene);
+export function goToPreviousLessonStep(services: AppServices): Promise<void> {
+  return step(services, previousScene);
 }
 
 /** Answers the question with `guess`; undefined skips the question. */
-export function answerLessonQuestion(services: AppServices, guess: Guess | undefined): void {
-  step(services, (progress) => submitGuess(progress, guess));
+export function answerLessonQuestion(services: AppServices, guess: Guess | undefined): Promise<void> {
+  return step(services, (progress) => submitGuess(progress, guess));
 }
 
 /**

@@ -6,6 +6,7 @@ import { intention } from "../../../controllers/intentions/intention.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import type { AppServices } from "../../../controllers/services.ts";
+import { showShard } from "../../../controllers/viewNavigation.ts";
 import { isWatchingDrillRun, listUserViews } from "../../../store/layout/layers.ts";
 import type { Layer } from "../../../store/layout/layoutState.ts";
 import { isExploringLesson } from "../../../store/lessons/lessonProgress.ts";
@@ -33,7 +34,7 @@ function closeLayer(services: AppServices, layer: Layer): unknown {
       return state.previewChange(undefined);
     case "shard":
       // A view of the shard closes first, even if a reload has opened the view before its shard.
-      return listUserViews(state).some(isShardView) ? state.closeView() : state.showShard(undefined);
+      return listUserViews(state).some(isShardView) ? state.closeView() : showShard(services, undefined);
     case "panelCover":
       return state.uncoverPanel();
     case "panel":

@@ -1,8 +1,9 @@
 import { useState } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import { millis, toMillis } from "../../../../base/units.ts";
+import { type Micros, millis, toMillis } from "../../../../base/units.ts";
 import type { Command } from "../../../../model/protocol/commands.ts";
 import { inMillis, LIMITS } from "../../../../model/protocol/config/limits.ts";
+import { submitConfigChange } from "../../../controllers/config/changeConfig.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { selectClusterKindText } from "../../../store/clusterKindText.ts";
@@ -64,6 +65,12 @@ function ProcessFaults({ replica: { replicaId, alive, conditions } }: PartProps)
 function ClockFaults({ replica: { replicaId, conditions } }: PartProps) {
   const services = useServices();
   const { clockOffset: offset, clockDrift: drift } = conditions;
+  // The command sets both values, and the other one may have a change that is still waiting.
+  const submit = (change: { readonly offset: Micros } | { readonly drift: number }): Promise<string | undefined> =>
+    submitConfigChange(services, () => {
+      const now = services.store.getState().replicas.find((replica) => replica.replicaId === replicaId)?.conditions;
+      return now && { kind: "clock", replicaId, offset: now.clockOffset, drift: now.clockDrift, ...change };
+    });
   const farthest = toMillis(LIMITS.clockError.max);
   const { min, max } = LIMITS.clockDrift;
   return (
@@ -71,14 +78,12 @@ function ClockFaults({ replica: { replicaId, conditions } }: PartProps) {
       <NumberField
         range={{ label: "Clock offset (negative is behind)", unit: "ms", min: -farthest, max: farthest }}
         value={toMillis(offset)}
-        onValue={(offsetMs) =>
-          submitFormCommand(services, { kind: "clock", replicaId, offset: millis(offsetMs), drift })
-        }
+        onValue={(offsetMs) => submit({ offset: millis(offsetMs) })}
       />
       <NumberField
         range={{ label: "Clock drift (negative is slow)", unit: "%", min: min * 100, max: max * 100 }}
         value={Number((drift * 100).toFixed(4))}
-        onValue={(fast) => submitFormCommand(services, { kind: "clock", replicaId, offset, drift: fast / 100 })}
+        onValue={(fast) => submit({ drift: fast / 100 })}
       />
     </section>
   );

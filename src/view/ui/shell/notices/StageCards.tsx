@@ -25,7 +25,7 @@ function showsStepOffer(state: ViewState): boolean {
   return selectOffersStep(state) && !hasLessonText(state) && (hasDiagramStory(state) || !isStandaloneView(state.view));
 }
 
-/** Messages and progress beside the stage. A computation hides no message, but the other cards give way. */
+/** Messages and progress beside the stage. Nothing hides a message, but the other cards give way. */
 export function StageCards() {
   const showsViolation = useViewState((state) => state.shownViolation !== undefined);
   const hasNotice = useViewState((state) => state.notice !== undefined);
@@ -45,7 +45,7 @@ export function StageCards() {
       {showsViolation ? <RewindBanner /> : null}
       {/* This element always exists: screen readers do not announce one that appears with its message. */}
       <div className="notice-place" role="status">
-        {hasNotice && !showsViolation ? <NoticeCard /> : null}
+        {hasNotice ? <NoticeCard /> : null}
       </div>
       {hasScenario ? <ScenarioCard /> : null}
       {offersStep ? <StepOffer /> : null}

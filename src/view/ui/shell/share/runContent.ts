@@ -110,6 +110,7 @@ export const openRunContent = intention(async (turn, content: RunContent, isNew:
     return { isOpen: false, history: "unknown" };
   const frame = await seekToMoment(turn, moment);
   restoreViewState(turn, content);
+  await run.restoreLimit();
   await restoreView(turn, content, isNew);
   await run.setPlaybackRate(speed);
   const restored = await restoreSavedLesson(content);

@@ -6,13 +6,14 @@ import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { countUnsuccessful } from "../../../../model/protocol/requests/requests.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
+import { showShard } from "../../../controllers/viewNavigation.ts";
 import { diagnoseShards } from "../../../narration/shards/shardProblemLabels.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { countLossFigures } from "../../../store/writes/lostWrites.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { PopupMenu } from "../../shared/controls/PopupMenu.tsx";
-import { useEqualViewState, useViewState } from "../../shared/hooks/appContext.ts";
+import { useEqualViewState, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import "./viewMenu.css";
 
 interface ShardChoice {
@@ -43,7 +44,7 @@ function listChoices({ sharded, config, clients }: ViewState): readonly ShardCho
 export default function ShardMenu(props: PopupProps): ReactNode {
   const choices = useEqualViewState(listChoices);
   const openShard = useViewState(({ shard }) => shard);
-  const showShard = useViewState((state) => state.showShard);
+  const services = useServices();
   return (
     <PopupMenu {...props} align="start">
       <Menu.RadioGroup className="view-menu" aria-label="Shards" value={openShard}>
@@ -53,7 +54,7 @@ export default function ShardMenu(props: PopupProps): ReactNode {
             className="menu-item"
             value={shard ?? -1}
             closeOnClick
-            onClick={() => showShard(shard)}
+            onClick={() => void showShard(services, shard)}
           >
             <Menu.RadioItemIndicator className="view-menu-check" keepMounted>
               <Check size={16} aria-hidden="true" />

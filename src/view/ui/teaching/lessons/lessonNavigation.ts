@@ -17,22 +17,22 @@ export function getNextLessonName({
 }
 
 /** Opens the lesson list if `name` is undefined. */
-export function openLessonByName(services: AppServices, name: string | undefined): void {
+export async function openLessonByName(services: AppServices, name: string | undefined): Promise<void> {
   const { openDialog, notify } = services.store.getState();
   const lesson = name === undefined ? undefined : loadBuiltInLesson(name);
   if (lesson === undefined) openDialog({ kind: "lessons" });
   else if ("problem" in lesson) notify(lesson.problem);
-  else void playLesson(services, lesson);
+  else await playLesson(services, lesson);
 }
 
 export function startFirstLesson(services: AppServices): void {
   followLecture(services, undefined);
-  openLessonByName(services, lessonNames[0]);
+  void openLessonByName(services, lessonNames[0]);
 }
 
 /** After the last lesson, opens the lesson list. */
 export function openNextLesson(services: AppServices): void {
-  openLessonByName(services, getNextLessonName(services.store.getState()));
+  void openLessonByName(services, getNextLessonName(services.store.getState()));
 }
 
 /** Repeats the current question on a different run, and then resumes the lesson at its next scene. */

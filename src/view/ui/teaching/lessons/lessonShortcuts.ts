@@ -36,7 +36,7 @@ function pressEnter(services: AppServices): void {
   const scale = document.querySelector<HTMLElement>(".lesson-actions :is(input[type=range], [role=slider])");
   if (scale !== null) scale.focus();
   else if (selectLessonProgress(services.store.getState())?.step === "over") openNextLesson(services);
-  else goToNextLessonStep(services);
+  else void goToNextLessonStep(services);
 }
 
 /** Returns a function that removes the shortcuts. */

@@ -35,9 +35,13 @@ import {
   selectLessonProgress,
 } from "../../../store/lessons/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
+import { showsSlides } from "../../../store/lessons/lessonText.ts";
 import { pickMachineToKill, withAttachedClients } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
+import { ACTIONS } from "../../shared/actions/actions.ts";
+import { performAction } from "../../shared/actions/performAction.ts";
+import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
 export function getOpenSandbox(state: Pick<ViewState, "scenario">): LoadedScenario | undefined {
@@ -81,7 +85,7 @@ const startSandbox = intention(async (turn, { at, speed, suggestion, actions = [
   if (actions.length > 0 && store.getState().shard !== undefined) store.getState().showShard(undefined);
   await run.holdAt(undefined);
   await run.pause();
-  if (at !== undefined) await run.seek(at);
+  if (at !== undefined && !(await run.seek(at))) return await run.restoreLimit();
   await run.setPlaybackRate(speed);
   const sandbox = {
     ...scenario,
@@ -263,15 +267,18 @@ function isActionKey(key: string): key is keyof typeof SANDBOX_ACTIONS {
 /** The global shortcuts that inject or heal faults. */
 const FAULT_KEYS: ReadonlySet<string> = new Set(["k", "p", "h", "g"]);
 
-const KEY_DISABLED_NOTICE = "This key is disabled during a lesson. Press X to experiment.";
-
-/** An earlier X may still be waiting, so only the key's turn tells whether the sandbox is open. */
+/** An earlier X or Escape may still be waiting, so only the key's turn tells what the key means. */
 const pressSandboxKey = intention(
   async (turn, key: string): Promise<void> => {
-    const isExploring = isExploringLesson(turn.store.getState());
-    if (!isActionKey(key)) await (isExploring ? leaveSandbox(turn) : openSandbox(turn));
-    else if (isExploring) await SANDBOX_ACTIONS[key](turn);
-    else turn.refuse(KEY_DISABLED_NOTICE);
+    const state = turn.store.getState();
+    const isExploring = isExploringLesson(state);
+    if (key === "x") return await (isExploring ? leaveSandbox(turn) : openSandbox(turn));
+    if (isExploring && isActionKey(key)) return await SANDBOX_ACTIONS[key](turn);
+    if (!isExploring && selectLessonProgress(state) !== undefined && FAULT_KEYS.has(key))
+      return turn.refuse("This key is disabled during a lesson. Press X to experiment.");
+    const action = ACTIONS.find((candidate) => candidate.key === key);
+    if (action === undefined || (isEmbedded() && !action.keepsKeyWhenEmbedded)) return;
+    if (!showsSlides(state) || action.whenPresenting === "keepsKey") await performAction(action, turn);
   },
   { isBlind: true },
 );
@@ -279,12 +286,11 @@ const pressSandboxKey = intention(
 /** Handles sandbox shortcuts, and blocks fault shortcuts during a lesson. Returns true if the key was consumed. */
 export function handleSandboxKey(services: AppServices, key: string): boolean {
   const state = services.store.getState();
-  // A lesson's run opens before its first step appears, and must not be changed in between.
-  if (isLessonLoading(state)) return key === "x" || FAULT_KEYS.has(key) || isActionKey(key);
   const isExploring = isExploringLesson(state);
-  if (!isExploring && selectLessonProgress(state) === undefined) return false;
-  if (key === "x" || key === "k" || (isExploring && isActionKey(key))) void pressSandboxKey(services, key);
-  else if (!isExploring && FAULT_KEYS.has(key)) state.notify(KEY_DISABLED_NOTICE);
-  else return false;
+  if (!isExploring && !isLessonLoading(state) && selectLessonProgress(state) === undefined) return false;
+  const { isBusy } = services.intentions;
+  const isTaken = (isActionKey(key) && (isExploring || isBusy)) || (FAULT_KEYS.has(key) && (!isExploring || isBusy));
+  if (key !== "x" && !isTaken) return false;
+  void pressSandboxKey(services, key);
   return true;
 }

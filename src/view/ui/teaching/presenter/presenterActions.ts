@@ -49,19 +49,19 @@ function toggleStaleMarks({ store }: AppServices): void {
 }
 
 /** Does nothing after the last lesson, so that an extra press keeps the takeaway on the projector. */
-function openFollowingLesson(services: AppServices): void {
+async function openFollowingLesson(services: AppServices): Promise<void> {
   const name = getNextLessonName(services.store.getState());
-  if (name !== undefined) openLessonByName(services, name);
+  if (name !== undefined) await openLessonByName(services, name);
 }
 
-function tryMistake(services: AppServices): void {
+async function tryMistake(services: AppServices): Promise<void> {
   const trial = findCommonMistake(services.store.getState())?.reason.trial;
-  if (trial !== undefined) void tryGuess(services, trial);
+  if (trial !== undefined) await tryGuess(services, trial);
 }
 
-function reveal(services: AppServices): void {
+async function reveal(services: AppServices): Promise<void> {
   services.store.getState().explainMistake(false);
-  answerLessonQuestion(services, undefined);
+  await answerLessonQuestion(services, undefined);
 }
 
 /** Both steps of a reveal describe the lesson's own run, so a what-if preview ends. */
@@ -71,35 +71,35 @@ function showRevealStep(services: AppServices, isExplained: boolean): void {
   services.store.getState().explainMistake(isExplained);
 }
 
-function stepForward(services: AppServices): void {
+async function stepForward(services: AppServices): Promise<void> {
   const state = services.store.getState();
   if (getMistakeStep(state) === "next" && !state.isAwaitingView) showRevealStep(services, true);
-  else goToNextLessonStep(services);
+  else await goToNextLessonStep(services);
 }
 
-function stepBack(services: AppServices): void {
+async function stepBack(services: AppServices): Promise<void> {
   if (getMistakeStep(services.store.getState()) === "shown") showRevealStep(services, false);
-  else goToPreviousLessonStep(services);
+  else await goToPreviousLessonStep(services);
 }
 
 function createWhatIfHandler(press: WhatIfKeyAction): (services: AppServices) => void {
   return ({ store }) => store.getState().pressWhatIfKey(press);
 }
 
-const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) => void>> = {
+const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) => unknown>> = {
   lift: ({ store }) => store.getState().blackOutScreen(false),
   darken: ({ store }) => store.getState().blackOutScreen(true),
   reveal,
   nextScene: stepForward,
   sceneBefore: stepBack,
   nextLesson: openFollowingLesson,
-  backToLesson: (services) => void leaveSandbox(services),
-  nextTurn: (services) => void seekToKeyEvent(services, "turnAfter"),
-  turnBefore: (services) => void seekToKeyEvent(services, "turnBefore"),
+  backToLesson: leaveSandbox,
+  nextTurn: (services) => seekToKeyEvent(services, "turnAfter"),
+  turnBefore: (services) => seekToKeyEvent(services, "turnBefore"),
   arrive: goToNextLessonStep,
   tryMistake,
-  pause: (services) => void performAction(actionById("playPause"), services),
-  slow: (services) => void performAction(actionById("slowReal"), services),
+  pause: (services) => performAction(actionById("playPause"), services),
+  slow: (services) => performAction(actionById("slowReal"), services),
   code: toggleSessionFlag("showsCode"),
   door: toggleSessionFlag("isDoorOpen"),
   tell: toggleStaleMarks,
@@ -109,10 +109,18 @@ const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) 
   wait: () => undefined,
 };
 
-/** Handles one press of a presentation remote, key or button. */
+async function performPress(services: AppServices, button: PresenterButton): Promise<void> {
+  const effect = resolvePresenterAction(services.store.getState(), button);
+  if (!handleExerciseInput(services.store, effect)) await EFFECT_HANDLERS[effect](services);
+}
+
+const performPressInTurn = intention(performPress, { isBlind: true });
+
+/** Handles one press of a presentation remote, key or button. What Next and Back mean is decided in their turn. */
 export function handlePresenterInput(services: AppServices, button: PresenterButton): void {
   const effect = resolvePresenterAction(services.store.getState(), button);
-  if (!handleExerciseInput(services.store, effect)) EFFECT_HANDLERS[effect](services);
+  const movesLesson = ["arrive", "reveal", "nextScene", "sceneBefore"].includes(effect);
+  void (movesLesson ? performPressInTurn : performPress)(services, button);
 }
 
 /** Starts the second vote after the class has discussed the question, or returns to the first one. */

@@ -32,18 +32,7 @@ function mayDiffer(current: ViewState, previous: ViewState): boolean {
   return isOtherRun || current.undoRuns !== previous.undoRuns || current.search.sent?.at !== previous.search.sent?.at;
 }
 
-const holdAtPuzzleEnd = intention(
-  async ({ run, store }) => {
-    const puzzle = store.getState().scenario?.puzzle;
-    if (puzzle !== undefined) await run.holdAt(puzzle.until);
-  },
-  { isBlind: true },
-);
-
-/**
- * Stops the run at the puzzle's end time, and calls `onAttempt` when the moves or outcome change. Returns a cleanup
- * function.
- */
+/** Calls `onAttempt` when the moves or outcome change. Returns a cleanup function. */
 export function watchPuzzleAttempts(
   services: AppServices,
   { puzzle }: LoadedPuzzle,
@@ -55,8 +44,6 @@ export function watchPuzzleAttempts(
   const isOpen = () => !isCancelled && store.getState().scenario?.puzzle === puzzle;
   const judgeIfChanged = async () => {
     if (!isOpen()) return;
-    // Set the limit every time, because a newly opened run has none, even after undo.
-    await holdAtPuzzleEnd(services);
     const { inputs } = await session.inputs();
     const digest = inputsDigest(inputs);
     if (!isOpen() || digest === judgement?.digest) return;

@@ -1,6 +1,6 @@
 /**
  * Compares conflict resolution rules after both sides of a partition wrote the same item. It replaces the stage with
- * the two versions and one column per rule. Keys 1 to 4 continue the run with that rule.
+ * the two versions and one column per rule. Keys 1 to 4 replay the run with that rule.
  */
 
 import { selectSupports } from "../../../store/featureSupport.ts";

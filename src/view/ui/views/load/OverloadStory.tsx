@@ -67,7 +67,7 @@ export function OverloadStory({ load }: { readonly load: LoadHistory | undefined
         question={QUESTIONS[phase]}
         note="Both buttons start a new run. Undo brings this run back."
       >
-        <Button kind="main" onClick={() => void notifyOnError(services, () => restartUnderHeavyLoad(services))}>
+        <Button kind="main" onClick={() => void restartUnderHeavyLoad(services)}>
           Restart this cluster under heavy load
         </Button>
         <StartButton />

@@ -1,4 +1,6 @@
 /** The narration for a sharded cluster, beside the grid or a single shard. */
+
+import { showShard } from "../../../../controllers/viewNavigation.ts";
 import { narrateSilentShards } from "../../../../narration/shards/shardedSearchText.ts";
 import { selectShardedStory } from "../../../../narration/shards/shardedStories.ts";
 import { narrateShardPreview } from "../../../../narration/shards/shardPreviewText.ts";
@@ -37,7 +39,7 @@ export function ShardNarration() {
 
 export function BackToShards() {
   const services = useServices();
-  return <Button onClick={() => services.store.getState().showShard(undefined)}>Back to all shards</Button>;
+  return <Button onClick={() => void showShard(services, undefined)}>Back to all shards</Button>;
 }
 
 /** The short form for embedded pages. */

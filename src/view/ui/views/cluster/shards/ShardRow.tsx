@@ -13,6 +13,7 @@ import {
   type ReplicaMove,
   shardName,
 } from "../../../../../model/protocol/shards/shards.ts";
+import { showShard } from "../../../../controllers/viewNavigation.ts";
 import { isSurvivorLabel, type ShardProblems } from "../../../../narration/shards/shardProblemLabels.ts";
 import { getRebuildProgress } from "../../../../narration/shards/shardRepairText.ts";
 import { getShardTerm } from "../../../../store/shards/shardedSelectors.ts";
@@ -163,7 +164,7 @@ export function ShardRow(row: RowProps) {
   const hues = useMemo(() => stableTermHues(leaders ?? []), [leaders]);
   const marksQueried = useViewState(showsQueriedMarks);
   const { replicas, leader } = frame;
-  const openShard = () => services.store.getState().showShard(shard);
+  const openShard = () => void showShard(services, shard);
   const onClick = ({ target }: MouseEvent) => {
     if (target instanceof Element && target.closest("button") === null) openShard();
   };

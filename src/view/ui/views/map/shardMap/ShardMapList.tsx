@@ -2,6 +2,7 @@
 import { plural } from "../../../../../base/formatText.ts";
 import { REPLICA_ITEM_STATES } from "../../../../../model/protocol/replication/replicaContents.ts";
 import { shardName } from "../../../../../model/protocol/shards/shards.ts";
+import { showShard } from "../../../../controllers/viewNavigation.ts";
 import {
   describeNeighbourResult,
   describeShardProbe,
@@ -76,7 +77,7 @@ export function ShardMapList({ scene, search, shardCount }: ShardMapListProps) {
               type="button"
               className="map-item row full-width text-main small-font rounded tap-target pad-x-1"
               aria-description="Shows this shard’s replicas"
-              onClick={() => services.store.getState().showShard(shard)}
+              onClick={() => void showShard(services, shard)}
             >
               <b>{shardName(shard)}</b>{" "}
               <span className="grow">
