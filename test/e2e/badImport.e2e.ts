@@ -22,6 +22,7 @@ test("a restore costs what it said, and survives undo, redo and a reload", async
   await expect(story.getByRole("button", { name: "Delete all tents" })).toBeVisible();
   await seekAndWait(page, 26);
   await story.getByRole("button", { name: "Delete all tents" }).press("Enter");
+  await story.getByRole("button", { name: "Continue the run" }).press("Enter");
   await expect(story).toContainText("gone from every replica");
   await goTo(page, "39");
   await expect(page.getByRole("img", { name: /Backup at 30/ })).toBeVisible();

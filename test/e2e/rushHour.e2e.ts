@@ -27,6 +27,7 @@ test("a queue timeout ends the overload that a restart does not", async ({ still
   await expectAccessible(page, "a retry storm", { within: ".app-stage" });
   for (const key of ["Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await expect(story.getByRole("button", { pressed: true })).toHaveText("Drop searches that wait too long");
+  await page.getByRole("button", { name: "Play from here" }).click();
   await expect(story).toContainText("r3 is back, and searches succeed.");
 });
 

@@ -3,7 +3,6 @@ import { clientId } from "../../../../base/ids.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
 import { startBadImport } from "../../../controllers/backups/badImport.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { type BackupNarration, narrateBackups } from "../../../narration/backups/backupStories.ts";
 import { nameItem } from "../../../narration/backups/restoreText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -15,11 +14,7 @@ import { usePauseToDecide } from "./usePauseToDecide.ts";
 
 function StartButton() {
   const services = useServices();
-  return (
-    <Button onClick={() => void notifyOnError(services, () => startBadImport(services))}>
-      Start the example run “A bad import”
-    </Button>
-  );
+  return <Button onClick={() => void startBadImport(services)}>Start the example run “A bad import”</Button>;
 }
 
 export function UnsupportedStory() {
@@ -33,7 +28,8 @@ export function UnsupportedStory() {
 function NextStep({ phase, overview }: Pick<BackupNarration, "phase"> & { readonly overview: BackupOverview }) {
   const services = useServices();
   const { category } = overview;
-  if (phase === "deleted" || phase === "spreading") return <RestoreReplicaButton overview={overview} />;
+  if (phase === "deleted" || phase === "spreading")
+    return <RestoreReplicaButton overview={overview} isSpreading={phase === "spreading"} />;
   if (phase !== "intact") return null;
   const deleteAll = () => dispatchCommand(services, { kind: "deleteCategory", client: clientId(1), category });
   return (

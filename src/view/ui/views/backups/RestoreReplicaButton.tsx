@@ -17,13 +17,19 @@ const pauseAndRestore = intention(async (turn, command: Command) => {
   await dispatchCommand(turn, command);
 });
 
-export function RestoreReplicaButton({ overview }: { readonly overview: BackupOverview }) {
+interface RestoreReplicaProps {
+  readonly overview: BackupOverview;
+  /** True while some replicas still have the products, so that the run has to play before anything is decided. */
+  readonly isSpreading: boolean;
+}
+
+export function RestoreReplicaButton({ overview, isSpreading }: RestoreReplicaProps) {
   const services = useServices();
   const only = useViewState(({ replicas }) => replicas.findLast(({ role }) => role !== "leader")?.replicaId);
   const isPlaying = useViewState((state) => state.isPlaying);
   const backup = findLastIntactBackup(overview);
   const isShown = only !== undefined && backup !== undefined && overview.problem === undefined;
-  const isWaiting = !isPlaying && overview.restore?.at === overview.at;
+  const isWaiting = !isPlaying && (isSpreading || overview.restore?.at === overview.at);
   useReplacesStepOffer(isShown && isWaiting);
   if (!isShown) return null;
   const command: Command = { kind: "restoreBackup", to: backup.to, replayLog: false, only };
