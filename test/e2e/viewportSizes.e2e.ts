@@ -390,6 +390,8 @@ test("the legend counts the entries that do not fit, and its button shows them a
   await page.getByRole("button", { name: /^Async/ }).click();
   await partitionNetwork(page, "Leader and its clients");
   await seekByKeyboard(page, "8.000 s");
+  // The pointer would rest on Play, whose tooltip covers the legend.
+  await page.mouse.move(0, 0);
   await resize(page, 604, 570);
   const button = page.getByRole("button", { name: /^\+\d+: full legend$/ });
   await button.click();

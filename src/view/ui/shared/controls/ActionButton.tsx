@@ -8,18 +8,17 @@ import { ariaButtonProps } from "./ariaButtonProps.ts";
 import { Button, type ButtonProps } from "./Button.tsx";
 import { Tooltip } from "./Tooltip.tsx";
 
-/** Returns an action, its current name, whether it is enabled, why the cluster lacks it, and a function that performs it. */
+/** Returns an action, its current name, whether it is possible now and can be pressed, why the cluster lacks it, and its handler. */
 export function useAction(id: ActionId) {
   const services = useServices();
   const action = actionById(id);
   const unavailable = useViewState((state) => whyActionUnavailable(action, state));
+  const isAllowed = useViewState(action.isAllowed) && unavailable === undefined;
   // During a replay nobody knows yet what will be possible after it.
-  const mayBeAllowed = useViewState(
-    (state) => action.isAllowed(state) || (action.isIntention === true && state.loadProgress !== undefined),
-  );
-  const isAllowed = mayBeAllowed && unavailable === undefined;
+  const mayWait = useViewState((state) => action.isIntention === true && state.loadProgress !== undefined);
+  const isEnabled = isAllowed || mayWait;
   const name = useViewState((state) => getActionName(action, state));
-  return { action, name, isAllowed, unavailable, perform: () => void performAction(action, services) };
+  return { action, name, isAllowed, isEnabled, unavailable, perform: () => void performAction(action, services) };
 }
 
 interface TooltipButtonProps extends Omit<ButtonProps, "className"> {
@@ -44,8 +43,8 @@ interface ActionButtonProps extends Omit<TooltipButtonProps, "name" | "tip"> {
 
 /** A button that performs a registered action. Its tooltip includes the keyboard shortcut. */
 export function ActionButton({ id, name, ...rest }: ActionButtonProps) {
-  const { action, name: defaultName, isAllowed, unavailable, perform } = useAction(id);
+  const { action, name: defaultName, isEnabled, unavailable, perform } = useAction(id);
   const label = name ?? defaultName;
   const tip = action.key === undefined ? label : `${label} (${formatShortcut(action.key)})`;
-  return <TooltipButton name={label} tip={unavailable ?? tip} {...rest} {...ariaButtonProps(isAllowed, perform)} />;
+  return <TooltipButton name={label} tip={unavailable ?? tip} {...rest} {...ariaButtonProps(isEnabled, perform)} />;
 }

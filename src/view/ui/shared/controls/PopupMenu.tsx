@@ -60,9 +60,9 @@ export function CheckItem({ checked, onChange, children }: CheckItemProps) {
 }
 
 function ActionItem({ id, hasKeys }: { readonly id: ActionId; readonly hasKeys: boolean }) {
-  const { action, name, isAllowed, unavailable, perform } = useAction(id);
+  const { action, name, isEnabled, unavailable, perform } = useAction(id);
   return (
-    <Menu.Item className="menu-item" disabled={!isAllowed} onClick={perform}>
+    <Menu.Item className="menu-item" disabled={!isEnabled} onClick={perform}>
       <MenuItemLabel name={name} note={unavailable} />
       {action.key === undefined || !hasKeys ? null : (
         <span className="menu-item-key">{formatShortcut(action.key)}</span>

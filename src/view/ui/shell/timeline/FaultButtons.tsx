@@ -17,10 +17,10 @@ interface FaultButtonProps {
 
 /** A button that causes or ends a fault. It is disabled while a lesson follows its script. */
 function FaultButton({ id, name, children }: FaultButtonProps) {
-  const { isAllowed, perform } = useAction(id);
+  const { isEnabled, perform } = useAction(id);
   const isInLesson = useViewState((state) => selectLessonProgress(state) !== undefined);
   return (
-    <Button aria-label={name} {...ariaButtonProps(isAllowed && !isInLesson, perform)}>
+    <Button aria-label={name} {...ariaButtonProps(isEnabled && !isInLesson, perform)}>
       {children}
     </Button>
   );

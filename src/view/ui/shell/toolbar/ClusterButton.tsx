@@ -7,8 +7,9 @@ import { defaultQuorumSize } from "../../../../model/protocol/replication/quorum
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
 import { useViewState } from "../../shared/hooks/appContext.ts";
+import { useLatestChoice } from "../../shared/hooks/useLatestChoice.ts";
 import { useMatchingPreset } from "../../shared/hooks/useMatchingPreset.ts";
-import { ToolbarShowsModes } from "./ModeSelector.tsx";
+import { ShowModeChoice, ToolbarShowsModes } from "./ModeSelector.tsx";
 
 const ClusterPopup = lazyPopup("The cluster menu", () => import("./ClusterPopup.tsx"));
 
@@ -20,7 +21,8 @@ interface ClusterButtonProps {
 
 /** Opens the cluster menu. W and R join the label if they are not a majority. */
 export function ClusterButton({ cluster, names }: ClusterButtonProps): ReactNode {
-  const { mode, replicaCount, writeQuorum, readQuorum } = cluster;
+  const [{ mode }, showChoice] = useLatestChoice({ mode: cluster.mode }, (_, choose: () => void) => choose());
+  const { replicaCount, writeQuorum, readQuorum } = cluster;
   const shards = useViewState((state) => state.sharded?.config.count);
   const title = useMatchingPreset()?.shortTitle ?? (names === "size" ? undefined : SHORT_MODE_TITLES[mode]);
   const size = shards === undefined ? plural(replicaCount, "replica") : `${plural(shards, "shard")} × ${replicaCount}`;
@@ -33,12 +35,14 @@ export function ClusterButton({ cluster, names }: ClusterButtonProps): ReactNode
   const label = formatLabel(quorums.filter(({ applies }) => applies));
   return (
     <ToolbarShowsModes value={names === "size"}>
-      <PopupButton className="bar-cluster" name={`Cluster: ${label}`} popupKind="dialog" popup={ClusterPopup}>
-        <span data-longest={names === "size" ? formatLabel(quorums) : undefined}>
-          {names === "mode" ? title : label}
-        </span>
-        <ChevronDown size={16} aria-hidden="true" />
-      </PopupButton>
+      <ShowModeChoice value={showChoice}>
+        <PopupButton className="bar-cluster" name={`Cluster: ${label}`} popupKind="dialog" popup={ClusterPopup}>
+          <span data-longest={names === "size" ? formatLabel(quorums) : undefined}>
+            {names === "mode" ? title : label}
+          </span>
+          <ChevronDown size={16} aria-hidden="true" />
+        </PopupButton>
+      </ShowModeChoice>
     </ToolbarShowsModes>
   );
 }

@@ -33,7 +33,7 @@ import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { applyRegionDraft, countDraftReplicas, type RegionDraft } from "../regions/regionDraft.ts";
 import { REGION_PRESETS } from "../regions/regionPresets.ts";
 import { dotsWidth, ModeDots } from "./ModeDots.tsx";
-import { ModeSelector, ToolbarShowsModes } from "./ModeSelector.tsx";
+import { ModeSelector, ShowModeChoice, ToolbarShowsModes } from "./ModeSelector.tsx";
 import { QuorumNotes, QuorumSteppers } from "./QuorumSteppers.tsx";
 import { ShardOptions } from "./ShardOptions.tsx";
 
@@ -186,13 +186,14 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, earlyKey }: Popup
   const canCompare = useViewState((state) => selectSupports(state, "comparison"));
   const isPuzzle = useViewState(isPuzzleOpen);
   const offersRegions = useViewState((state) => selectSupports(state, "regions")) && !isPuzzle;
+  const showChoice = useContext(ShowModeChoice);
   // Regions take the place of the modes. With shards or stand-ins, the modes' rows stay, and remove them.
   const listsModes = !useContext(ToolbarShowsModes) || !offersRegions;
   const hasStandIns = cluster?.standIns !== undefined;
   const chosenRef = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
-    void chooseClusterKind(services, kind);
+    showChoice({ mode: kind }, () => void chooseClusterKind(services, kind));
   };
   const chooseShards = () => {
     onOpen(false);

@@ -14,6 +14,9 @@ const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
 /** Tells the cluster menu that it need not repeat the modes. */
 export const ToolbarShowsModes = createContext(false);
 
+/** Calls `choose`, and lets the cluster button show the mode until that choice has been applied. */
+export const ShowModeChoice = createContext((_: { readonly mode: ReplicationMode }, choose: () => void) => choose());
+
 /** In a sharded cluster, the chosen mode applies to every shard. */
 export function ModeSelector({ label, cluster }: { readonly label: string; readonly cluster: ClusterConfig }) {
   const services = useServices();

@@ -1,14 +1,18 @@
 // Tests that a control shows the user's latest choice while the queue is busy, and the run's value afterwards.
-import { act, render, screen, waitFor } from "@testing-library/react";
+import { act, render, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
+import { seconds } from "../../../../../src/base/units.ts";
 import type { ClusterConfig } from "../../../../../src/model/protocol/config/config.ts";
 import { intention } from "../../../../../src/view/controllers/intentions/intention.ts";
+import { ActionButton } from "../../../../../src/view/ui/shared/controls/ActionButton.tsx";
 import { NumberField } from "../../../../../src/view/ui/shared/controls/NumberField.tsx";
 import { SwitchField } from "../../../../../src/view/ui/shared/controls/SwitchField.tsx";
 import { useServices, useViewState } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
+import { PastNotice } from "../../../../../src/view/ui/shell/timeline/PastNotice.tsx";
 import { PlayButton } from "../../../../../src/view/ui/shell/timeline/PlaybackButtons.tsx";
 import { SpeedPresets } from "../../../../../src/view/ui/shell/timeline/SpeedControls.tsx";
+import { ClusterButton } from "../../../../../src/view/ui/shell/toolbar/ClusterButton.tsx";
 import { ModeSelector } from "../../../../../src/view/ui/shell/toolbar/ModeSelector.tsx";
 import { QuorumSteppers } from "../../../../../src/view/ui/shell/toolbar/QuorumSteppers.tsx";
 import { healthyTrio } from "../../../../support/frames.ts";
@@ -26,6 +30,9 @@ function Controls({ onNumber }: { readonly onNumber: (value: number) => void }) 
   return (
     <>
       <ModeSelector label="Mode" cluster={cluster} />
+      <ClusterButton cluster={cluster} names="modeAndSize" />
+      <PastNotice />
+      <ActionButton id="undo" />
       <QuorumSteppers cluster={cluster} />
       <SpeedPresets />
       <PlayButton />
@@ -70,6 +77,23 @@ it("shows the latest mode at once, and the real mode after a refusal", async () 
   await release();
   await waitFor(() => expect(getPressed("Quorum")).not.toBeNull());
   expect(session.commands).toMatchObject([{ mode: "asynchronous" }, { mode: "synchronous" }]);
+});
+
+it("names the mode from the cluster menu on the menu's button at once", async () => {
+  const { user, press, release } = await renderBusy();
+  await press("Cluster: Quorum, 3 replicas");
+  await user.click(await within(await screen.findByRole("dialog")).findByRole("button", { name: /^Async/ }));
+  expect(screen.getByRole("button", { name: "Cluster: Async, 3 replicas" })).toBeInTheDocument();
+  await release();
+});
+
+it("enables Undo during a replay, without claiming that the playhead is in the past", async () => {
+  const { emit, release } = await renderBusy();
+  expect(screen.getByRole("button", { name: "Undo" })).toHaveAttribute("aria-disabled", "true");
+  await emit({ loadProgress: { reachedAt: seconds(1), end: seconds(9) } });
+  expect(screen.getByRole("button", { name: "Undo" })).not.toHaveAttribute("aria-disabled", "true");
+  expect(screen.queryByText(/in the past/)).toBeNull();
+  await release();
 });
 
 it("sends the mode that looks chosen, because a waiting action may change it", async () => {
