@@ -19,7 +19,7 @@ function LectureItem({ lecture }: { readonly lecture: SuggestedLecture }): React
   const startAt = (lessonName: string | undefined): void => {
     close();
     followLecture(services, lecture.name);
-    openLessonByName(services, lessonName);
+    void openLessonByName(services, lessonName);
   };
   const present = (): void => {
     startAt(lessons[0]);

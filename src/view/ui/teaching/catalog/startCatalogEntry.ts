@@ -22,7 +22,7 @@ export function startCatalogEntry(
   const presentIfAsked = () => isPresenting && services.store.getState().startPresenting();
   if (kind === "lesson") {
     followLecture(services, undefined);
-    openLessonByName(services, name);
+    void openLessonByName(services, name);
     presentIfAsked();
     return;
   }

@@ -54,7 +54,7 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
       className="stack gap-3"
       onSubmit={(event) => {
         event.preventDefault();
-        answerLessonQuestion(services, value);
+        void answerLessonQuestion(services, value);
       }}
     >
       <div className="row gap-3">
@@ -74,7 +74,7 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
             if (event.key !== "Enter") return;
             // Ignore key repeat, or holding Enter would submit the slider's initial value.
             event.preventDefault();
-            if (!event.repeat) answerLessonQuestion(services, value);
+            if (!event.repeat) void answerLessonQuestion(services, value);
           }}
         />
         {high}

@@ -59,7 +59,7 @@ function changeDrawnCurve({ store }: AppServices, change: (points: readonly numb
 /** Submits the drawn curve as the answer. Has no effect if nothing was drawn. */
 function submitCurve(services: AppServices): void {
   const sketch = getDrawnCurve(services.store.getState());
-  if (sketch !== undefined) answerLessonQuestion(services, sketch);
+  if (sketch !== undefined) void answerLessonQuestion(services, sketch);
 }
 
 /** The field for the time from the question to its answer, and the button that submits the drawn curve. */

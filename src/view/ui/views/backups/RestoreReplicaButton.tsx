@@ -20,10 +20,10 @@ const pauseAndRestore = intention(async (turn, command: Command) => {
 interface RestoreReplicaProps {
   readonly overview: BackupOverview;
   /** True while some replicas still have the products, so that the run has to play before anything is decided. */
-  readonly isSpreading: boolean;
+  readonly isSpreading?: boolean;
 }
 
-export function RestoreReplicaButton({ overview, isSpreading }: RestoreReplicaProps) {
+export function RestoreReplicaButton({ overview, isSpreading = false }: RestoreReplicaProps) {
   const services = useServices();
   const only = useViewState(({ replicas }) => replicas.findLast(({ role }) => role !== "leader")?.replicaId);
   const isPlaying = useViewState((state) => state.isPlaying);

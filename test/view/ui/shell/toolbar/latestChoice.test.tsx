@@ -30,7 +30,9 @@ function Controls({ onNumber }: { readonly onNumber: (value: number) => void }) 
   return (
     <>
       <ModeSelector label="Mode" cluster={cluster} />
-      <ClusterButton cluster={cluster} names="modeAndSize" />
+      <header>
+        <ClusterButton cluster={cluster} names="modeAndSize" />
+      </header>
       <PastNotice />
       <ActionButton id="undo" />
       <QuorumSteppers cluster={cluster} />

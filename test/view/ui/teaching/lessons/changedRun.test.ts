@@ -40,9 +40,9 @@ async function playToQuestion(name: string): Promise<HeadlessPage> {
   onTestFinished(syncLessonWithRun(page));
   await playLesson(page, scenario);
   while (play(page)?.step !== "asking") {
-    if (play(page)?.step === "coming") goToNextLessonStep(page);
+    if (play(page)?.step === "coming") await goToNextLessonStep(page);
     await vi.waitFor(() => expect(play(page)?.step).toMatch(/^(said|asking)$/));
-    if (play(page)?.step === "said") goToNextLessonStep(page);
+    if (play(page)?.step === "said") await goToNextLessonStep(page);
   }
   await waitForStep(page, "asking");
   return page;
@@ -60,9 +60,9 @@ it("recomputes the answer when the mode is changed during a question", async () 
   const before = truthOf(page).truth.value;
   await tryCommand(page, { kind: "setMode", mode: "synchronous" });
   await waitForStep(page, "asking", true);
-  answerLessonQuestion(page, before);
+  await answerLessonQuestion(page, before);
   await vi.waitFor(() => expect(play(page)?.step).toBe("watching"));
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await waitForStep(page, "answered", true);
   const { there, question, truth } = truthOf(page);
   expect(truth.value).toBeGreaterThan(before + 100);

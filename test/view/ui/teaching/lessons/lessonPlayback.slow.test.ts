@@ -49,11 +49,11 @@ it("narrates, asks, reveals the answer and ends with the takeaway", async () => 
   for (let scene = 0; scene < asked; scene += 1) {
     const progress = await waitForStep(page, scene, "said");
     expect(progress && getCurrentScene(progress)?.ask).toBeUndefined();
-    goToNextLessonStep(page);
+    await goToNextLessonStep(page);
   }
   const asking = await waitForStep(page, asked, "asking");
   // Neither Next nor Play gets past the question.
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await page.session.play();
   expect((await page.session.pull()).isPlaying).toBe(false);
   await performAction(actionById("view-compare"), page);
@@ -61,7 +61,7 @@ it("narrates, asks, reveals the answer and ends with the takeaway", async () => 
     dialog: undefined,
     notice: { text: expect.stringMatching(/^That would give away an answer/) },
   });
-  answerLessonQuestion(page, 2);
+  await answerLessonQuestion(page, 2);
   const answered = await waitForStep(page, asked, "answered");
   await performAction(actionById("view-compare"), page);
   expect(page.store.getState().view).toBe("compare");
@@ -69,14 +69,14 @@ it("narrates, asks, reveals the answer and ends with the takeaway", async () => 
   const truth = answered && getSceneAnswer(answered);
   expect(currentLeader(page.store.getState().replicas)?.replicaId).toBe(truth?.value);
 
-  goToPreviousLessonStep(page);
+  await goToPreviousLessonStep(page);
   await waitForStep(page, asked, "asking");
   expect(asking && getStopTime(asking)).toBe(page.store.getState().virtualNow);
-  answerLessonQuestion(page, undefined);
+  await answerLessonQuestion(page, undefined);
   await waitForStep(page, asked, "answered");
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await waitForStep(page, asked + 1, "said");
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await vi.waitFor(() => expect(selectLessonProgress(page.store.getState())?.step).toBe("over"));
 });
 
@@ -90,17 +90,17 @@ it("rewinds when the next scene is earlier than the current one", async () => {
   const scenes = [seconds(6), seconds(3)].map((at) => ({ ...scene, at, speed: 100 }));
   await playLesson(page, { ...scenario, speed: 100, lesson: { ...scenario.lesson, scenes } });
   await waitForStep(page, 0, "said");
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await waitForStep(page, 1, "said");
 });
 
 it("seeks to the stop only once, however often Next is pressed", async () => {
   const page = await begun();
   await waitForStep(page, 0, "said");
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await vi.waitFor(() => expect(selectLessonProgress(page.store.getState())?.step).toBe("coming"));
   const seek = vi.spyOn(page.session, "seek");
-  for (let press = 0; press < 5; press += 1) goToNextLessonStep(page);
+  for (let press = 0; press < 5; press += 1) void goToNextLessonStep(page);
   await waitForStep(page, 1, "asking");
   expect(seek.mock.calls.length).toBeLessThanOrEqual(1);
 });

@@ -30,11 +30,11 @@ it("asks about another run, then resumes the lesson at its next scene", async ()
 
   await askAboutAnotherRun(page);
   await vi.waitFor(() => expect(page.store.getState().scenario?.name).toBe("again/one-write"));
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await stands({ sceneIndex: 0, step: "asking" });
-  answerLessonQuestion(page, 0);
+  await answerLessonQuestion(page, 0);
   await stands({ step: "watching" });
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await stands({ sceneIndex: 0, step: "answered" });
   const other = play();
   expect(other && getSceneAnswer(other)?.value).not.toBe(before && getSceneAnswer(before)?.value);
@@ -45,13 +45,13 @@ it("asks about another run, then resumes the lesson at its next scene", async ()
   await tryGuess(page, trial);
   for (const sceneIndex of [0, 1]) {
     await stands({ sceneIndex });
-    if (play()?.step === "coming") goToNextLessonStep(page);
+    if (play()?.step === "coming") await goToNextLessonStep(page);
     await stands({ sceneIndex, step: "said" });
-    goToNextLessonStep(page);
+    await goToNextLessonStep(page);
   }
   await stands({ sceneIndex: 0, step: "answered", guesses: [0] });
 
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await stands({ sceneIndex: 2, step: "said", guesses: [undefined, 2, undefined] });
   expect(page.store.getState().scenario?.name).toBe("one-write");
 });

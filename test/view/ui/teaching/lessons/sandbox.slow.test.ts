@@ -42,8 +42,8 @@ async function playedTo(name: string, wanted: "asking" | "over"): Promise<Headle
   await playLesson(page, scenario);
   while (play(page)?.step !== wanted) {
     const step = play(page)?.step;
-    if (step === "asking") answerLessonQuestion(page, undefined);
-    else goToNextLessonStep(page);
+    if (step === "asking") await answerLessonQuestion(page, undefined);
+    else await goToNextLessonStep(page);
     await vi.waitFor(() => expect(play(page)?.step).not.toBe(step));
   }
   return page;
@@ -81,7 +81,7 @@ it("blocks fault shortcuts during a question, and allows them after X", async ()
   await vi.waitFor(() => expect(play(page)).toMatchObject({ step: "asking", isChanged: false }));
   expect((await page.session.inputs()).at).toBe(before.at);
   // The question can still be answered.
-  answerLessonQuestion(page, 1);
+  await answerLessonQuestion(page, 1);
   await vi.waitFor(() => expect(play(page)).toMatchObject({ step: "answered", guesses: [undefined, 1, undefined] }));
 });
 
@@ -156,11 +156,11 @@ it("plays out a wrong guess, describes the result and returns to the lesson", as
     });
   await tryGuess(page, trial);
   expect(await said(0)).toBe("Back to the question, with a change: wait for r3 too.");
-  goToNextLessonStep(page);
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   expect(await said(1)).toMatch(/^Now the client waits 18\d ms/);
   expect(page.store.getState().config?.cluster.mode).toBe("synchronous");
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await vi.waitFor(() => {
     expect(play(page)).toMatchObject({ lesson: asked?.lesson, step: "asking" });
     expect(page.store.getState().config?.cluster.mode).toBe("quorum");

@@ -81,15 +81,15 @@ it("returns to the lesson from a practice run after a reload", async () => {
   await waitForStep(page, { sceneIndex: 1, step: "answered" });
   await askAboutAnotherRun(page);
   await vi.waitFor(() => expect(page.store.getState().scenario?.name).toBe("again/one-write"));
-  goToNextLessonStep(page);
+  await goToNextLessonStep(page);
   await waitForStep(page, { sceneIndex: 0, step: "asking" });
 
   const next = await reloadPage(page);
   await waitForStep(next, { sceneIndex: 0, step: "asking" });
-  answerLessonQuestion(next, 0);
-  goToNextLessonStep(next);
+  await answerLessonQuestion(next, 0);
+  await goToNextLessonStep(next);
   await waitForStep(next, { sceneIndex: 0, step: "answered", guesses: [0] });
-  goToNextLessonStep(next);
+  await goToNextLessonStep(next);
   await waitForStep(next, { sceneIndex: 2, step: "said", guesses: [undefined, 2, undefined] });
   expect(next.store.getState().scenario?.name).toBe("one-write");
 });

@@ -1,5 +1,5 @@
 // Checks that the class sees an explanation of its most popular wrong answer.
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import {
   isLectureId,
   resolvePresenterAction,
@@ -74,5 +74,5 @@ it("gives the explanation its own step, which keeps the main explanation and whi
     coming: explained?.refutation,
   });
   handlePresenterInput(page, "next");
-  expect(buildLectureView(page.store.getState())).toEqual(explained);
+  await vi.waitFor(() => expect(buildLectureView(page.store.getState())).toEqual(explained));
 });
