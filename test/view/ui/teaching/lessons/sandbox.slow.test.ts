@@ -121,11 +121,16 @@ it("blocks fault shortcuts while returning to the lesson", async () => {
   const page = await playedTo("one-write", "over");
   await openSandbox(page);
   const taken = new Set<boolean>();
-  const stop = page.store.subscribe((state) => {
-    if (selectLessonProgress(state) === undefined) taken.add(handleSandboxKey(page, "k"));
+  const leaving = leaveSandbox(page);
+  const stop = page.store.subscribe((state, before) => {
+    // A press changes the state too, by waiting.
+    if (state.waitingCount === before.waitingCount && selectLessonProgress(state) === undefined)
+      taken.add(handleSandboxKey(page, "k"));
   });
-  await leaveSandbox(page);
+  await leaving;
   stop();
+  await vi.waitFor(() => expect(page.intentions.isBusy).toBe(false));
+  expect(page.store.getState().notice?.text).toMatch(/^This key is disabled during a lesson/);
   expect([...taken]).toEqual([true]);
   const { inputs } = await page.session.inputs();
   expect(inputsDigest(inputs)).toBe(inputsDigest(lessonNamed("one-write").inputs));

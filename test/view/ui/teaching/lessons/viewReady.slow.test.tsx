@@ -26,7 +26,7 @@ it("shows the answer once the results have loaded, then marks the missing produc
   act(() => store.patchState({ scenario, lessonProgress }));
   const band = within(await screen.findByRole("region", { name: "Lesson" }));
   expect(await band.findByText("Watch.")).toBeVisible();
-  act(() => goToNextLessonStep(services));
+  await act(() => goToNextLessonStep(services));
   expect(selectLessonProgress(store.getState())).toBe(lessonProgress);
   answer();
   expect(await band.findByText(/^No\. It returns/)).toBeVisible();
