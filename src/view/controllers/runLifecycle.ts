@@ -199,10 +199,10 @@ export function startLesson(
 
 /** Keeps a paused run paused, for a run that would play as it opens. */
 export function withCurrentPause({ store }: Turn, run: SavedRun): SavedRun {
-  const { isPlaying, runError, shownViolation } = store.getState();
+  const { isPlaying, shownViolation } = store.getState();
   const rate = run.playback?.rate ?? run.scenario?.speed;
-  const isPausedByUser = !isPlaying && runError === undefined && shownViolation?.wasPlaying !== true;
-  return isPausedByUser && rate !== undefined ? { ...run, playback: { rate, playing: false } } : run;
+  const isPaused = !isPlaying && shownViolation?.wasPlaying !== true;
+  return isPaused && rate !== undefined ? { ...run, playback: { rate, playing: false } } : run;
 }
 
 /** The run and playback rate of a first visit. */

@@ -158,7 +158,7 @@ it("does not depend on them either if the worker dies in the middle", async () =
       // The first two inputs send four commands, so the worker dies. The restart brings the run back.
       const names: InputName[] = ["partition", "powerOff", ...before.slice(0, 3), "restart", ...after];
       const expected = await perform(names, fatalChange);
-      expect(expected.hasFailed).toBe(false);
+      expect(expected).toMatchObject({ hasFailed: false, playback: { isPlaying: false } });
       expect(await perform(names, fatalChange, delays)).toEqual(expected);
     }),
     { numRuns: caseCount(300, 15) },
