@@ -93,6 +93,7 @@ export class IntentionQueue implements Intentions {
     }
     this.#current = undefined;
     this.#refusals = undefined;
+    this.#store.getState().queueEmptied();
   }
 
   async #transact<Result>(

@@ -5,6 +5,8 @@ import type { RunState } from "../runState.ts";
 export interface PendingState {
   /** The number of actions that wait behind the one that is being applied. */
   readonly waitingCount: number;
+  /** True from the moment when an action has to wait until the queue is empty. */
+  readonly hasBacklog: boolean;
   /** What the play button shows until the user's latest press of it has been applied. */
   readonly playChoice: { readonly isPlaying: boolean } | undefined;
   /** True from the user's action on a paused run until the run plays or the user seeks. */
@@ -15,6 +17,7 @@ export interface PendingState {
 
 export const INITIAL_PENDING_STATE: PendingState = {
   waitingCount: 0,
+  hasBacklog: false,
   playChoice: undefined,
   hasActedWhilePaused: false,
   continueButtonCount: 0,
@@ -22,7 +25,8 @@ export const INITIAL_PENDING_STATE: PendingState = {
 
 export const pendingActions = {
   countWaiting: (state: PendingState, waitingCount: number): Partial<PendingState> =>
-    state.waitingCount === waitingCount ? state : { waitingCount },
+    state.waitingCount === waitingCount ? state : { waitingCount, hasBacklog: true },
+  queueEmptied: (state: PendingState): Partial<PendingState> => (state.hasBacklog ? { hasBacklog: false } : state),
   choosePlaying: (_: PendingState, playChoice: PendingState["playChoice"]): Partial<PendingState> => ({ playChoice }),
   countContinueButton: (state: PendingState, change: number): Partial<PendingState> => ({
     continueButtonCount: state.continueButtonCount + change,

@@ -1,5 +1,5 @@
 /** Cards that show the progress of a long computation, such as replaying a run before it opens. */
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { formatElapsed } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -38,9 +38,13 @@ export function ProgressCard({ name, verb, text, completed, total, progressLabel
 }
 
 /** The card with the progress of a run that is being computed before it opens; empty otherwise. */
-export function RunLoadingCard() {
+export default function RunLoadingCard() {
   const services = useServices();
-  const progress = useViewState((state) => state.loadProgress);
+  const current = useViewState((state) => state.loadProgress);
+  const hasBacklog = useViewState((state) => state.hasBacklog);
+  // The card stays between two replays, because the page is not done yet.
+  const [progress, setProgress] = useState(current);
+  if (progress !== current && (current !== undefined || !hasBacklog)) setProgress(current);
   const waitingCount = useViewState((state) => state.waitingCount);
   if (progress === undefined) return null;
   const { reachedAt, end } = progress;

@@ -9,6 +9,7 @@ import { ActionButton } from "../../../../../src/view/ui/shared/controls/ActionB
 import { NumberField } from "../../../../../src/view/ui/shared/controls/NumberField.tsx";
 import { SwitchField } from "../../../../../src/view/ui/shared/controls/SwitchField.tsx";
 import { useServices, useViewState } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
+import RunLoadingCard from "../../../../../src/view/ui/shell/notices/ProgressCard.tsx";
 import { PastNotice } from "../../../../../src/view/ui/shell/timeline/PastNotice.tsx";
 import { PlayButton } from "../../../../../src/view/ui/shell/timeline/PlaybackButtons.tsx";
 import { SpeedPresets } from "../../../../../src/view/ui/shell/timeline/SpeedControls.tsx";
@@ -34,6 +35,7 @@ function Controls({ onNumber }: { readonly onNumber: (value: number) => void }) 
         <ClusterButton cluster={cluster} names="modeAndSize" />
       </header>
       <PastNotice />
+      <RunLoadingCard />
       <ActionButton id="undo" />
       <QuorumSteppers cluster={cluster} />
       <SpeedPresets />
@@ -96,6 +98,16 @@ it("enables Undo during a replay, without claiming that the playhead is in the p
   expect(screen.getByRole("button", { name: "Undo" })).not.toHaveAttribute("aria-disabled", "true");
   expect(screen.queryByText(/in the past/)).toBeNull();
   await release();
+});
+
+it("shows the progress until the actions behind a replay are done too", async () => {
+  const { emit, press, release } = await renderBusy();
+  await emit({ loadProgress: { reachedAt: seconds(1), end: seconds(9) } });
+  await press(/^Sync/);
+  await emit({ loadProgress: undefined });
+  expect(screen.getByRole("region", { name: "Computing a run" })).toHaveTextContent("then 1 more action");
+  await release();
+  await waitFor(() => expect(screen.queryByRole("progressbar")).toBeNull());
 });
 
 it("sends the mode that looks chosen, because a waiting action may change it", async () => {
