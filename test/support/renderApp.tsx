@@ -19,7 +19,6 @@ import "../../src/view/ui/shell/panels/following/WritePanel.tsx";
 import "../../src/view/ui/views/cluster/stage/StageMenu.tsx";
 import "../../src/view/ui/views/cluster/stage/LegendPopup.tsx";
 import "../../src/view/ui/shell/notices/eventAnnouncements.ts";
-import "../../src/view/ui/shell/notices/ProgressCard.tsx";
 import "../../src/view/ui/shell/timeline/BranchPopup.tsx";
 import "../../src/view/ui/shell/timeline/LaneMenu.tsx";
 import "../../src/view/ui/shell/timeline/RunToMenu.tsx";

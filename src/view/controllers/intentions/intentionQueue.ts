@@ -54,7 +54,7 @@ export class IntentionQueue implements Intentions {
     if (services === this.#turn) return this.#apply(this.#turn, apply, options);
     if (options.isSeek) this.#dropEarlierSeek();
     if (this.#waiting.length >= MAX_WAITING_INTENTIONS) {
-      this.#refuse("Too many actions are waiting. Try again when they are done.");
+      this.#refuse("Too many actions are waiting.");
       return Promise.resolve(undefined);
     }
     const result = new Promise<Result | undefined>((resolve) => {

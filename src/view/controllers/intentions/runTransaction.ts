@@ -51,7 +51,7 @@ export class RunTransaction implements Playback {
 
   /** The session, for a call that changes the run. */
   get #session(): ClusterSession {
-    assert(!this.#isClosed, "an intention uses the run only during its turn");
+    assert(!this.#isClosed, "the turn is over");
     this.#isStoreCurrent = false;
     return this.#openSession;
   }
@@ -126,7 +126,7 @@ export class RunTransaction implements Playback {
     await this.refresh();
     const { shownViolation, scenario, extent, view } = this.#store.getState();
     const { inputs, at: now } = await this.#session.inputs();
-    const { rate, playing } = assertDefined(this.#initial, "the playback before the intention");
+    const { rate, playing } = assertDefined(this.#initial, "the playback");
     const previous: SavedRun = {
       inputs,
       // Viewing a violation neither moves the playhead nor pauses.

@@ -98,7 +98,5 @@ export const lessonActions = {
     selectActiveWhatIf(state) === undefined ? state : changeWhatIf(state, resetWhatIf),
 
   editDraft: (_, lessonDraft: LessonDraft): StateChange => ({ lessonDraft }),
-  /** Unlike `openDialog`, it does not consult the run, whose first frame may be yet to come. */
-  openDraftInEditor: (_, lessonDraft: LessonDraft): StateChange => ({ lessonDraft, dialog: { kind: "ownLesson" } }),
   closeDraft: (): StateChange => ({ lessonDraft: undefined }),
 } satisfies Transitions;

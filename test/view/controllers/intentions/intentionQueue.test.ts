@@ -145,7 +145,7 @@ describe("a refusal", () => {
 
 it("denies the run to an intention whose turn is over", async () => {
   const run = await intention(async (turn) => turn.run)(await createHeadlessPage());
-  expect(() => run?.play()).toThrow("only during its turn");
+  expect(() => run?.play()).toThrow("the turn is over");
 });
 
 it("holds a playing run still for one intention, and leaves a paused run paused", async () => {

@@ -38,7 +38,7 @@ export function ProgressCard({ name, verb, text, completed, total, progressLabel
 }
 
 /** The card with the progress of a run that is being computed before it opens; empty otherwise. */
-export default function RunLoadingCard() {
+export function RunLoadingCard() {
   const services = useServices();
   const current = useViewState((state) => state.loadProgress);
   const hasBacklog = useViewState((state) => state.hasBacklog);

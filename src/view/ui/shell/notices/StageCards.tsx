@@ -9,12 +9,12 @@ import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
 import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 import { NoticeCard } from "./NoticeCard.tsx";
+import { RunLoadingCard } from "./ProgressCard.tsx";
 import { ScenarioCard } from "./ScenarioCard.tsx";
 
 /** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
 const IndexingCard = lazyComponent("The indexing progress", () => import("./IndexingCard.tsx"));
 
-const RunLoadingCard = lazyComponent("The replay’s progress", () => import("./ProgressCard.tsx"), { isQuiet: true });
 const RewindBanner = lazyComponent("The violation’s banner", () => import("./RewindBanner.tsx"));
 const StepOffer = lazyComponent("The step buttons", () => import("../../shared/controls/StepOffer.tsx"), {
   isQuiet: true,
@@ -30,7 +30,6 @@ export function StageCards() {
   const showsViolation = useViewState((state) => state.shownViolation !== undefined);
   const hasNotice = useViewState((state) => state.notice !== undefined);
   const isOpening = useViewState((state) => state.loadProgress !== undefined);
-  const hasBacklog = useViewState((state) => state.hasBacklog);
   const isIndexing = useViewState((state) => state.indexProgress !== undefined);
   const isLesson = useViewState(hasLessonText);
   const hidesScenario = useViewState((state) => isPageView(state.view) || isWatchingDrillRun(state));
@@ -41,7 +40,7 @@ export function StageCards() {
   const hasScenario = isFree && !hasNotice && !isLesson && !hidesScenario && (isLarge || !offersStep);
   return (
     <div className="stage-notes">
-      {isOpening || hasBacklog ? <RunLoadingCard /> : null}
+      <RunLoadingCard />
       {isIndexing ? <IndexingCard /> : null}
       {showsViolation ? <RewindBanner /> : null}
       {/* This element always exists: screen readers do not announce one that appears with its message. */}

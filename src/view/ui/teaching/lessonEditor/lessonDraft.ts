@@ -160,5 +160,6 @@ export const editSavedLesson = intention(async (turn, stored: StoredLesson, data
   if (!(await replaceRun(turn, { inputs, at }, `Opened the run for “${title}”. Undo restores your run.`))) return;
   await turn.run.pause();
   const { metadata, scenes, until } = lesson;
-  turn.store.getState().openDraftInEditor({ id, title, metadata, scenes, until, inputs, place: 0 });
+  turn.store.getState().editDraft({ id, title, metadata, scenes, until, inputs, place: 0 });
+  turn.store.getState().openDialog({ kind: "ownLesson" });
 });

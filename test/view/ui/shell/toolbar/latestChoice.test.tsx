@@ -9,7 +9,7 @@ import { ActionButton } from "../../../../../src/view/ui/shared/controls/ActionB
 import { NumberField } from "../../../../../src/view/ui/shared/controls/NumberField.tsx";
 import { SwitchField } from "../../../../../src/view/ui/shared/controls/SwitchField.tsx";
 import { useServices, useViewState } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
-import RunLoadingCard from "../../../../../src/view/ui/shell/notices/ProgressCard.tsx";
+import { RunLoadingCard } from "../../../../../src/view/ui/shell/notices/ProgressCard.tsx";
 import { PastNotice } from "../../../../../src/view/ui/shell/timeline/PastNotice.tsx";
 import { PlayButton } from "../../../../../src/view/ui/shell/timeline/PlaybackButtons.tsx";
 import { SpeedPresets } from "../../../../../src/view/ui/shell/timeline/SpeedControls.tsx";
