@@ -4,10 +4,9 @@
  */
 
 import { errorMessage } from "../../../../base/formatText.ts";
-import { LINK_PREFIX, readLink } from "../../../../data/link/link.ts";
-import type { LinkResult, RunContent } from "../../../../data/link/runContent.ts";
+import { LINK_PREFIX } from "../../../../data/link/link.ts";
+import type { RunContent } from "../../../../data/link/runContent.ts";
 import { parseRunDocument } from "../../../../data/link/runDocument.ts";
-import { contentFromLink } from "../../../../data/link/sharing.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { intention } from "../../../controllers/intentions/intention.ts";
 import { showInitialView } from "../../../controllers/lessons/initialView.ts";
@@ -20,7 +19,6 @@ import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import type { SavedRun } from "../../../store/timeline/undoState.ts";
 import { openWithVectors } from "../../files/importVectors/storedVectors.ts";
 import { notifyAboutOlderFile } from "../../files/scenarios/olderFileNotice.ts";
-import { checkDisplayLimits } from "../../files/scenarios/scenarioFiles.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { listParamsExceptView } from "../../shared/browser/viewAddress.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
@@ -32,6 +30,7 @@ import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLi
 import { describeSharedRun, notifyAboutRestoredRun } from "./historyNotice.ts";
 import { installFileDrop } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";
+import { parseLink } from "./parseLink.ts";
 import { isDrillLink, openDrillLink, openWithRequestedView } from "./requestedView.ts";
 import { openRunContent } from "./runContent.ts";
 import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
@@ -43,18 +42,6 @@ type PageLocation = Pick<Location, "hash" | "search" | "pathname">;
 /** A link to a drill requests no run, so it counts as no fragment. */
 function getFragment({ hash }: PageLocation): string {
   return isDrillLink(hash) ? "" : hash.replace(/^#/, "");
-}
-
-function parseLink(fragment: string): LinkResult {
-  const link = readLink(fragment);
-  if (!link.ok) return link;
-  const { inputs, branches } = link.content;
-  const [problem] = [inputs, ...branches.map((branch) => branch.inputs)].flatMap(
-    (run) => checkDisplayLimits(run) ?? [],
-  );
-  return problem === undefined
-    ? { ok: true, content: contentFromLink(link.content) }
-    : { ok: false, fault: "senseless", problem: `The link cannot be opened: ${problem}` };
 }
 
 /**
