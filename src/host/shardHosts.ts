@@ -1,7 +1,7 @@
 /** Manages one `ReplicaHost` per shard, and reuses them for another run if the replica placement still matches. */
 import { assertDefined } from "../base/assert.ts";
 import { type ReplicaId, slotOf } from "../base/ids.ts";
-import { machinesOfShard, type PlacementTable } from "../model/protocol/shards/placement.ts";
+import { machinesOfShard, type PlacementTable } from "../model/protocol/shards/placementTable.ts";
 import type { MachineId } from "../model/protocol/shards/shards.ts";
 import type { ShardedRun } from "../model/shards/shardedRun.ts";
 import type { ReplicaHost } from "./replicaHost.ts";

@@ -8,7 +8,7 @@ import { addObserver } from "../observers/combineObservers.ts";
 import { hasLeader } from "../protocol/config/clusterTraits.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Probe, SearchRecord, SearchRecords } from "../protocol/search/searchRecords.ts";
-import { machinesOfShard } from "../protocol/shards/placement.ts";
+import { machinesOfShard } from "../protocol/shards/placementTable.ts";
 import { machineName } from "../protocol/shards/shards.ts";
 import { listOmittingClients } from "../shards/omittedShards.ts";
 import { ShardedRun } from "../shards/shardedRun.ts";

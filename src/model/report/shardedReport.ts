@@ -11,7 +11,7 @@ import type { ReadQuality } from "../observers/search/readQuality.ts";
 import { bytesOfDisk } from "../protocol/network/byteSizes.ts";
 import type { Recall, Report } from "../protocol/report.ts";
 import type { RebuildEvent } from "../protocol/shards/healing.ts";
-import { machinesOfShard } from "../protocol/shards/placement.ts";
+import { machinesOfShard } from "../protocol/shards/placementTable.ts";
 import {
   type MergedAnswer,
   type MoveEvent,

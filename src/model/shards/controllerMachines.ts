@@ -7,7 +7,7 @@ import { isDisconnected, type Network, type PartitionGroups } from "../network/n
 import { hasController } from "../protocol/config/clusterTraits.ts";
 import type { ControllerStatus } from "../protocol/controller/controller.ts";
 import { placeControllerBeside } from "../protocol/controller/controllerMembers.ts";
-import { machinesOfShard } from "../protocol/shards/placement.ts";
+import { machinesOfShard } from "../protocol/shards/placementTable.ts";
 import { isPaused, machineOf } from "./machines.ts";
 import type { ShardedState, ShardedWorld } from "./state.ts";
 

@@ -8,7 +8,8 @@ import { liveLeader } from "../cluster/world.ts";
 import type { Command, SelectorCommand } from "../protocol/commands.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config/config.ts";
 import type { UntargetedCommand } from "../protocol/faults/faultTable.ts";
-import { type LeaderMachines, machinesOfShard } from "../protocol/shards/placement.ts";
+import type { LeaderMachines } from "../protocol/shards/placement.ts";
+import { machinesOfShard } from "../protocol/shards/placementTable.ts";
 import type { MachineId } from "../protocol/shards/shards.ts";
 import type { ShardedWorld } from "./state.ts";
 

@@ -11,7 +11,7 @@ import { isDisconnected, type Network, replaceDisconnections } from "../network/
 import type { Command, CommandProblem, FaultIds } from "../protocol/commands.ts";
 import { FAULTS, type FaultKind, hasEffect } from "../protocol/faults/faultTable.ts";
 import { type FaultConditions, HEALTHY } from "../protocol/replication/step.ts";
-import type { PlacementTable } from "../protocol/shards/placement.ts";
+import type { PlacementTable } from "../protocol/shards/placementTable.ts";
 import { type MachineId, machineName, sideToJoin, withMachine } from "../protocol/shards/shards.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import { clearWork, createProcessor, type Processor } from "./machineLoad.ts";

@@ -35,7 +35,7 @@ import { isDisconnected, qualityOf, replaceDisconnections } from "../network/net
 import { type ClusterKind, kindOfCluster } from "../protocol/config/config.ts";
 import { bytesOfDisk, bytesOfEmbedding, HEADER_BYTES, RECORD_BYTES } from "../protocol/network/byteSizes.ts";
 import { pickOwnConditions } from "../protocol/replication/step.ts";
-import { machinesOfShard } from "../protocol/shards/placement.ts";
+import { machinesOfShard } from "../protocol/shards/placementTable.ts";
 import type { MachineId, MoveEvent, ReplicaMove } from "../protocol/shards/shards.ts";
 import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK } from "../replica/snapshotTransfer.ts";
 import { disconnectionsForShard, networkForShard } from "./commandTranslation.ts";

@@ -9,7 +9,7 @@ import { isKnownDead } from "../cluster/gossip.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { linkKey } from "../network/network.ts";
 import type { WorkloadConfig } from "../protocol/config/config.ts";
-import { machinesOfShard, type PlacementTable } from "../protocol/shards/placement.ts";
+import { machinesOfShard, type PlacementTable } from "../protocol/shards/placementTable.ts";
 import type { MachineId } from "../protocol/shards/shards.ts";
 import type { ShardedConfig } from "./lazyFactory.ts";
 import type { ReportedLoad, RouterState } from "./scatterGather.ts";

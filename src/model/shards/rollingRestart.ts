@@ -21,7 +21,7 @@ import { problem } from "../cluster/valueChecks.ts";
 import { type Command, type CommandProblem, createKillCommand } from "../protocol/commands.ts";
 import { hasController } from "../protocol/config/clusterTraits.ts";
 import { wouldLoseMajority } from "../protocol/controller/controllerMembers.ts";
-import { machinesOfShard } from "../protocol/shards/placement.ts";
+import { machinesOfShard } from "../protocol/shards/placementTable.ts";
 import { type MachineId, machineName, ROLLING_RESTART_TIMEOUT, zoneOf } from "../protocol/shards/shards.ts";
 import { canReach, machineOf } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";

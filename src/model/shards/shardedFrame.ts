@@ -24,7 +24,7 @@ import type { DisconnectedLink, Frame, MessageFrame, ShardedClusterFrame, ShardF
 import type { Verdict } from "../protocol/guarantees/verdict.ts";
 import { HINT_AFTER } from "../protocol/leaderless/leaderless.ts";
 import type { MissingReplica } from "../protocol/shards/healing.ts";
-import { machinesOfShard } from "../protocol/shards/placement.ts";
+import { machinesOfShard } from "../protocol/shards/placementTable.ts";
 import { machineName, nameReplicaAt, renameReplicas, withoutAddedMachines } from "../protocol/shards/shards.ts";
 import { worstVerdict } from "./combinedVerdicts.ts";
 import { listMachineGroups, withControllerLinks } from "./controllerMachines.ts";

@@ -20,7 +20,8 @@ import type { IgnoredCommand } from "../protocol/ignoredCommands.ts";
 import type { RestartPlan } from "../protocol/membership/membership.ts";
 import type { JudgedNeighbour } from "../protocol/search/searchComparison.ts";
 import type { Rebuild, RebuildEvent } from "../protocol/shards/healing.ts";
-import { computePlacement, machinesOfShard, type PlacementTable } from "../protocol/shards/placement.ts";
+import { computePlacement } from "../protocol/shards/placement.ts";
+import { machinesOfShard, type PlacementTable } from "../protocol/shards/placementTable.ts";
 import type {
   MachineId,
   MergedAnswer,

@@ -40,3 +40,8 @@ export function electsLeader(cluster: ProtocolSettings): boolean {
 export function hasController(cluster: ProtocolSettings): boolean {
   return TRAITS[protocolOf(cluster)].hasController;
 }
+
+/** True if one of the two modes has a leader and the other has none. */
+export function changesClusterType(previousMode: ReplicationMode, mode: ReplicationMode): boolean {
+  return hasLeader({ mode: previousMode }) !== hasLeader({ mode });
+}

@@ -6,6 +6,7 @@ import { assertDefined } from "../../../base/assert.ts";
 import { createHash, feedInteger, feedText } from "../../../base/hash.ts";
 import { replicaIds, slotOf } from "../../../base/ids.ts";
 import type { MissingReplica, Rebuild } from "./healing.ts";
+import type { PlacementTable, ShardPlacement } from "./placementTable.ts";
 import {
   type MachineId,
   machineName,
@@ -15,16 +16,6 @@ import {
   shardName,
   zoneOf,
 } from "./shards.ts";
-
-/** The machine of each replica of one shard, by slot; undefined for a removed replica. */
-export type ShardPlacement = readonly (MachineId | undefined)[];
-
-export type PlacementTable = readonly ShardPlacement[];
-
-/** Throws if there is no such shard. Users' shard numbers are checked before they reach the model. */
-export function machinesOfShard(table: PlacementTable, shard: number): ShardPlacement {
-  return assertDefined(table[shard], "the machines of a shard");
-}
 
 /** The machines of each shard, without gaps for removed replicas. */
 export type FullPlacementTable = readonly (readonly MachineId[])[];

@@ -3,8 +3,8 @@
  * replays the run.
  */
 
+import { changesClusterType } from "../../../model/protocol/config/clusterTraits.ts";
 import type { ReplicationMode } from "../../../model/protocol/config/config.ts";
-import { changesClusterType } from "../../../model/protocol/config/convertClusterType.ts";
 import type { ModeResult } from "../../../model/protocol/writes/modeCounts.ts";
 import { MODE_TITLES } from "../../store/clusterKind.ts";
 import { convertRunToMode, describeModeConversion } from "../../store/leaderless/modeConversion.ts";

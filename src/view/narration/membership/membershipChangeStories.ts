@@ -43,7 +43,7 @@ import {
   spellNumber,
 } from "../storyPhrases.ts";
 import type { Story, StoryButton, StorySuggestion } from "../storyTypes.ts";
-import { findRemovalBlocker } from "./membershipImpact.ts";
+import { findRemovalBlocker } from "./removalBlocker.ts";
 
 /** True if the replica is a voter and its view of the voters matches the committed configuration. */
 function usesCommittedConfig({ members }: MembershipFrame, replica: ReplicaSummary): boolean {

@@ -5,7 +5,6 @@ import type { ReplicaId } from "../../../base/ids.ts";
 import { electsLeader, hasController } from "../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
-import { mayHideWrite } from "../../../model/protocol/membership/membership.ts";
 import { quorumRulesAmong } from "../../../model/protocol/replication/quorumRules.ts";
 import { countRequiredReplicas, countVotesToElect } from "../../../model/protocol/replication/quorumSizes.ts";
 import { currentLeader, isConnected } from "../../store/clusterSelectors.ts";
@@ -13,6 +12,13 @@ import { filterVoters, listReplicaIds } from "../../store/membership/membershipV
 import type { ReplicaSummary, RunState } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { describeRequiredReplicas, describeTolerableFailures, spellNumber } from "../storyPhrases.ts";
+import {
+  type BlockedLinks,
+  excludeReplicas,
+  findRemovalBlocker,
+  type Replicas,
+  waitsForSilent,
+} from "./removalBlocker.ts";
 
 /**
  * `joiningCount` is the number of new voters, which are assumed to be healthy. `leavingIds` lists the voters to remove.
@@ -22,8 +28,6 @@ export interface VoterChange {
   readonly leavingIds: readonly ReplicaId[];
 }
 
-type Replicas = readonly ReplicaSummary[];
-type BlockedLinks = RunState["disconnectedLinks"];
 type CostFacts = Pick<RunState, "replicas" | "disconnectedLinks" | "membership"> &
   Partial<Pick<RunState, "controller">>;
 
@@ -37,10 +41,6 @@ function waitsForController({ controller, replicas }: CostFacts): boolean {
   return leader === undefined || !isResponsive(leader) || !controller.connected.includes(leader.replicaId);
 }
 
-function excludeReplicas(replicas: Replicas, ids: readonly ReplicaId[]): Replicas {
-  return replicas.filter(({ replicaId }) => !ids.includes(replicaId));
-}
-
 /** Number of `replicas` that are awake and connected to `origin`. */
 function countReachable(origin: ReplicaSummary, replicas: Replicas, blockedLinks: BlockedLinks): number {
   return replicas.filter(
@@ -51,40 +51,6 @@ function countReachable(origin: ReplicaSummary, replicas: Replicas, blockedLinks
 /** The most replicas that any one of them can reach, including itself. */
 function countLargestGroup(replicas: Replicas, blockedLinks: BlockedLinks): number {
   return Math.max(0, ...replicas.filter(isResponsive).map((origin) => countReachable(origin, replicas, blockedLinks)));
-}
-
-/** Without a leader: true if a change has to wait for the `silentReplicas`. */
-function waitsForSilent(
-  config: ClusterConfig,
-  voters: Replicas,
-  silentReplicas: Replicas,
-  leavingIds: readonly ReplicaId[],
-): boolean {
-  const isLost = ({ alive, replicaId }: ReplicaSummary) => !alive && leavingIds.includes(replicaId);
-  return mayHideWrite(voters, silentReplicas, replicasToAcknowledge(config, voters.length), isLost);
-}
-
-/**
- * In a leaderless cluster, returns what blocks the removal of `leavingIds`: a partition (`"cut"`), some unavailable
- * replicas, or nothing.
- */
-export function findRemovalBlocker(
-  config: ClusterConfig,
-  voters: Replicas,
-  blockedLinks: BlockedLinks,
-  leavingIds: readonly ReplicaId[],
-): "cut" | Replicas | undefined {
-  const stayingVoters = excludeReplicas(voters, leavingIds);
-  const running = stayingVoters.filter(({ alive }) => alive);
-  const isIsolated = (replica: ReplicaSummary) =>
-    running.some((otherReplica) => !isConnected(blockedLinks, replica.replicaId, otherReplica.replicaId));
-  if (running.some(isIsolated)) return "cut";
-  if (!running.every(isResponsive)) return running.filter((replica) => !isResponsive(replica));
-  if (running.length < replicasToAcknowledge(config, stayingVoters.length))
-    return stayingVoters.filter(({ alive }) => !alive);
-  const silentReplicas = voters.filter((voter) => !isResponsive(voter) || isIsolated(voter));
-  if (!waitsForSilent(config, voters, silentReplicas, leavingIds)) return undefined;
-  return silentReplicas.some(isResponsive) ? "cut" : silentReplicas;
 }
 
 /** True if a leader can commit the first step of a change without a majority of the current voters. */

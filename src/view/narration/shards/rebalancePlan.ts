@@ -8,10 +8,10 @@ import {
   computeTargetPlacement,
   estimateMovesByStrategy,
   type PlacementState,
-  type PlacementTable,
   placeMissingReplicas,
   type Reachability,
 } from "../../../model/protocol/shards/placement.ts";
+import type { PlacementTable } from "../../../model/protocol/shards/placementTable.ts";
 import {
   type MachineId,
   type Placement,

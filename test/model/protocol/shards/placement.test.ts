@@ -7,8 +7,8 @@ import {
   countMovedReplicas,
   estimateMovesByStrategy,
   type PlacementRules,
-  type PlacementTable,
 } from "../../../../src/model/protocol/shards/placement.ts";
+import type { PlacementTable } from "../../../../src/model/protocol/shards/placementTable.ts";
 import { DEFAULT_SHARDS, type Placement, shardName, shardNamed } from "../../../../src/model/protocol/shards/shards.ts";
 import { caseCount } from "../../../support/cases.ts";
 

@@ -9,8 +9,8 @@ import {
   countMovedReplicas,
   hashShard,
   listRingPoints,
-  type PlacementTable,
 } from "../../../../model/protocol/shards/placement.ts";
+import type { PlacementTable } from "../../../../model/protocol/shards/placementTable.ts";
 import { type MachineId, shardName } from "../../../../model/protocol/shards/shards.ts";
 import { getPlacementState } from "../../../narration/shards/rebalancePlan.ts";
 
