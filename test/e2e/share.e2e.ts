@@ -238,7 +238,8 @@ test("an exported file gives the same hash in the CLI, and reopens when dropped 
   await expect.poll(async () => (await readSavedRuns(page)).length).toBeGreaterThan(0);
   await drop(page, readFileSync(path, "utf8"), "two.json");
   await expect(replica(page, victim, "down")).toBeVisible();
-  expect(Number.parseFloat(await clock(page).innerText())).toBeGreaterThanOrEqual(Number.parseFloat(at));
+  await expect(page.getByText(`Opened a shared run at ${at}. It matches the original exactly.`)).toBeVisible();
+  await expect(clock(page)).toHaveText(at);
   await drop(page, '{ "format": "replicascope-scenario", ', "broken.json");
   await expect(
     page.getByText("“broken.json” cannot be opened: the file is not JSON: it ends unexpectedly"),

@@ -1,16 +1,9 @@
 /** Encodes a whole run in a URL fragment, and decodes it again. See `docs/reference/urls.md`. */
 import { packFragment, unpackFragment } from "./fragment.ts";
-import type { LinkErrorKind, LinkResult, RunContent } from "./runContent.ts";
+import type { LinkResult, RunContent } from "./runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "./runDocument.ts";
 
 export const LINK_PREFIX = "run=";
-
-/** The last sentence of every message about a broken link. It says what the page shows instead. */
-const FALLBACK_NOTICE = "The default run is open instead. Your saved runs are unchanged.";
-
-function failed(fault: LinkErrorKind, detail: string): LinkResult {
-  return { ok: false, fault, problem: `${detail} ${FALLBACK_NOTICE}` };
-}
 
 /** The fragment of a link, without "#", for the JSON text of a document. */
 export function encodeFragment(text: string): string {
@@ -25,9 +18,9 @@ export function linkFragment(content: RunContent): string {
 /** The run in the fragment of a link (without "#"), or the problem. Never throws. */
 export function readLink(fragment: string): LinkResult {
   const text = unpackFragment("run", fragment);
-  if (typeof text !== "string") return failed(text.fault, text.problem);
+  if (typeof text !== "string") return { ok: false, ...text };
   const parsed = parseRunDocument(text);
   return parsed.ok || parsed.fault === "data"
     ? parsed
-    : failed(parsed.fault, `The link cannot be opened. ${parsed.problem}`);
+    : { ...parsed, problem: `The link cannot be opened. ${parsed.problem}` };
 }

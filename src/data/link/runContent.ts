@@ -15,6 +15,8 @@ export interface SavedBranch {
   readonly inputs: RunInputs;
   /** The simulated time at which the user left the branch. */
   readonly at: Micros;
+  /** How far the branch had been simulated, if that is later than `at`. */
+  readonly end?: Micros | undefined;
   readonly modeSwitch?: ModeSwitch | undefined;
 }
 

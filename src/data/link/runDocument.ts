@@ -45,6 +45,7 @@ const branch = strictRecord({
   name: nonEmptyString,
   /** The simulated time at which the user left the branch. */
   at: durationCodec.schema,
+  reached: z.optional(durationCodec.schema),
   /** Length of the action prefix shared with the open run. The branch's own `actions` follow it. */
   shares: z.optional(integerWithin(0, 1_000_000)),
   actions: z.optional(listSchema(actionCodec.schema)),
@@ -129,8 +130,16 @@ function encodeRun(inputs: RunInputs, at: Micros, speed: number): ScenarioFile {
   return { ...runToScenario(inputs, { at, speed }), model: undefined };
 }
 
-function branchDocument({ name, inputs, at, modeSwitch }: SavedBranch, openInputs: RunInputs): BranchDocument {
-  const header = { name, at: serializeDuration(at), modeSwitch };
+function branchDocument(
+  { name, inputs, at, end = at, modeSwitch }: SavedBranch,
+  openInputs: RunInputs,
+): BranchDocument {
+  const header = {
+    name,
+    at: serializeDuration(at),
+    reached: end > at ? serializeDuration(end) : undefined,
+    modeSwitch,
+  };
   if (configText(inputs) !== configText(openInputs)) return { ...header, run: encodeRun(inputs, at, 1) };
   const shares = commonPrefixLength(openInputs, inputs);
   return { ...header, shares, actions: commandsToActions(inputs.commands.slice(shares), inputs.config) };
@@ -164,20 +173,12 @@ function decodePuzzle(savedFields: z.infer<typeof savedPuzzle>): Puzzle | undefi
   return puzzle && { ...puzzle, friend: savedFields.friend };
 }
 
-export function serializeRunDocument(content: RunContent): string {
-  const { inputs, moment, speed, isPlaying, lesson, panel, view, neighbours, branch: name, branches } = content;
-  const { furthestAt, lessonDefinition, scene, parentLesson, puzzle } = content;
-  const fullDocument: LinkDocument = {
-    version: DOCUMENT_VERSION,
-    model: MODEL_VERSION,
-    run: {
-      ...encodeRun(inputs, moment.at, speed),
-      ...(lessonDefinition === undefined ? {} : encodeLesson(lessonDefinition, inputs.config.shards !== undefined)),
-    },
-    events: moment.eventCount,
-    hash: moment.hash,
+/** The fields of a document that a scenario file has no options for. */
+function encodePageState(content: RunContent) {
+  const { inputs, isPlaying, lesson, panel, view, neighbours, branch: name, branches } = content;
+  const { furthestAt, scene, parentLesson, puzzle } = content;
+  return {
     reached: furthestAt === undefined ? undefined : serializeDuration(furthestAt),
-    speed,
     playing: isPlaying || undefined,
     lesson,
     panel,
@@ -194,9 +195,30 @@ export function serializeRunDocument(content: RunContent): string {
       choiceOrder: CHOICE_ORDER,
     },
     puzzle: puzzle && puzzleDocument(puzzle),
-  };
+  } satisfies Partial<LinkDocument>;
+}
+
+export function serializeRunDocument(content: RunContent): string {
+  const { inputs, moment, speed, lessonDefinition } = content;
   // JSON.stringify omits undefined properties.
-  return JSON.stringify(fullDocument);
+  return JSON.stringify({
+    version: DOCUMENT_VERSION,
+    model: MODEL_VERSION,
+    run: {
+      ...encodeRun(inputs, moment.at, speed),
+      ...(lessonDefinition && encodeLesson(lessonDefinition, inputs.config.shards !== undefined)),
+    },
+    events: moment.eventCount,
+    hash: moment.hash,
+    speed,
+    ...encodePageState(content),
+  } satisfies LinkDocument);
+}
+
+/** A scenario file that holds as much as a link. Running it on the command line gives the same run hash. */
+export function encodeSharedFile(content: RunContent, title: string): ScenarioFile {
+  const { inputs, moment, speed } = content;
+  return { ...runToScenario(inputs, { title, ...moment, speed }), shared: encodePageState(content) };
 }
 
 /** True when writing and reading this content gives exactly the same run. */
@@ -217,16 +239,13 @@ function decodeRun(file: ScenarioFile, { model, lesson }: LinkDocument): Scenari
 }
 
 function decodeBranch(entry: BranchDocument, source: LinkDocument): ScenarioResult<SavedBranch> {
-  const { name, at, shares = 0, actions = [] } = entry;
+  const { name, at, reached, shares = 0, actions = [] } = entry;
   const { run } = source;
   const file = entry.run ?? { ...run, actions: [...(run.actions ?? []).slice(0, shares), ...actions] };
-  const inputsResult = decodeRun(file, source);
-  return inputsResult.ok
-    ? {
-        ok: true,
-        value: { name, at: parseDuration(at), inputs: inputsResult.value, ...decodeModeSwitch(entry.modeSwitch) },
-      }
-    : inputsResult;
+  const inputs = decodeRun(file, source);
+  if (!inputs.ok) return inputs;
+  const times = { at: parseDuration(at), ...(reached !== undefined && { end: parseDuration(reached) }) };
+  return { ok: true, value: { name, ...times, inputs: inputs.value, ...decodeModeSwitch(entry.modeSwitch) } };
 }
 
 function newerVersionError(json: unknown): string | undefined {
@@ -288,6 +307,18 @@ export function parseRunDocument(text: string): LinkResult {
   } catch {
     return { ok: false, fault: "damaged", problem: "Its contents cannot be read." };
   }
+  return decodeDocument(json);
+}
+
+/** Reads a file from {@link encodeSharedFile} as the link with the same content. */
+export function decodeSharedFile({ shared, model = MODEL_VERSION, events, hash, ...run }: ScenarioFile): LinkResult {
+  const { at, speed = 1 } = run.view ?? {};
+  // The event count and the hash describe the file's end, which an edit may have moved.
+  const position = at === run.until && { events, hash };
+  return decodeDocument({ ...shared, version: DOCUMENT_VERSION, model, run, speed, ...position });
+}
+
+function decodeDocument(json: unknown): LinkResult {
   const versionError = newerVersionError(json);
   if (versionError !== undefined) return { ok: false, fault: "newer", problem: versionError };
   const upgraded = upgradeRunDocument(json);

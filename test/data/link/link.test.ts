@@ -38,7 +38,7 @@ function opened(result: LinkResult): RunContent {
 
 /** Replaces each run with its digest, for comparison. */
 function summarize({ inputs, branches, ...rest }: RunContent) {
-  const runs = branches.map((branch) => ({ name: branch.name, at: branch.at, run: inputsDigest(branch.inputs) }));
+  const runs = branches.map((branch) => ({ ...branch, inputs: inputsDigest(branch.inputs) }));
   return { ...rest, run: inputsDigest(inputs), runs };
 }
 
@@ -65,7 +65,7 @@ const anyContent = fc
       neighbours: 50,
       branch: name,
       branches: [
-        { name: `${name}2`, at: seconds(3), inputs: { ...inputs, commands: shared } },
+        { name: `${name}2`, at: seconds(3), end: seconds(12), inputs: { ...inputs, commands: shared } },
         { name: "elsewhere", at: seconds(4), inputs: other },
       ],
     });
@@ -144,7 +144,7 @@ describe("a broken link", () => {
       fc.property(damage, (text) => {
         const result = readLink(text);
         if (result.ok) expect(summarize(result.content)).toEqual(whole);
-        else expect(result.problem).toMatch(/\. The default run is open instead. Your saved runs are unchanged\.$/);
+        else expect(result.problem).toMatch(/^The .*\.$/s);
       }),
       { numRuns: caseCount(2_000, 60) },
     );

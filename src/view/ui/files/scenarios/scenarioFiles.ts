@@ -1,9 +1,10 @@
 /** Exports the open run as a scenario file, and reads a run from such a file. */
 
-import type { Micros } from "../../../../base/units.ts";
-import type { RunContent } from "../../../../data/link/runContent.ts";
+import type { LinkResult, RunContent } from "../../../../data/link/runContent.ts";
+import { decodeSharedFile, encodeSharedFile } from "../../../../data/link/runDocument.ts";
+import { contentFromLink } from "../../../../data/link/sharing.ts";
 import { markAllScripted } from "../../../../data/scenarios/actions/scriptedCommands.ts";
-import { runToScenario, scenarioToInputs } from "../../../../data/scenarios/exportScenario.ts";
+import { scenarioToInputs } from "../../../../data/scenarios/exportScenario.ts";
 import { decodeLesson } from "../../../../data/scenarios/lessons/lessonFile.ts";
 import { withoutSolution } from "../../../../data/scenarios/lessons/puzzleFile.ts";
 import { parseScenarioText } from "../../../../data/scenarios/parsing/scenarioText.ts";
@@ -17,17 +18,15 @@ import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shards/shardConversion.ts";
 import { createLoadedPuzzle } from "./loadedPuzzle.ts";
 
-/** Hand-written scenario files are far smaller than this. */
-export const MAX_SCENARIO_BYTES = 4_000_000;
+/** Holds an exported run with the most actions that a scenario can have, unless they have large vectors. */
+export const MAX_SCENARIO_BYTES = 100_000_000;
 
-/** Running the resulting file on the command line gives the same run hash. */
-export function runToScenarioText({ inputs, moment, speed }: RunContent, title: string): string {
-  return `${JSON.stringify(runToScenario(inputs, { title, ...moment, speed }), undefined, 2)}\n`;
+export function describeOversizedFile(name: string): string {
+  return `“${name}” is too large for the page, which opens scenario files of up to ${MAX_SCENARIO_BYTES / 1_000_000} MB. Run it on the command line.`;
 }
 
-/** Returns a name with the seed and time, such as `replicascope-47-at-12.300s.json`. */
-export function buildExportFileName({ inputs }: RunContent, at: Micros, kind: string): string {
-  return `replicascope-${inputs.config.seed}-at-${(at / 1_000_000).toFixed(3)}s.${kind}`;
+export function runToScenarioText(content: RunContent, title: string): string {
+  return `${JSON.stringify(encodeSharedFile(content, title), undefined, 2)}\n`;
 }
 
 /** A seed and vectors that replace those in a scenario file. */
@@ -40,6 +39,8 @@ export interface ScenarioOverrides {
 /** A run loaded from a file, with a warning if part of the file may not do what its author expects. */
 interface FileRun extends LoadedScenario {
   readonly warning: string | undefined;
+  /** Present if the file is from Share, and opens like a link instead of playing. */
+  readonly shared?: RunContent | undefined;
 }
 
 /** The reason why a file cannot be opened as a run, or the vectors that it needs first. */
@@ -50,7 +51,8 @@ interface LoadFailure {
 
 function applyOverrides(file: ScenarioFile, { seed, data }: ScenarioOverrides): ScenarioFile {
   // With another seed the run has no original, whichever model wrote the file.
-  const seededFile = seed === undefined || seed === file.seed ? file : { ...file, seed, model: undefined };
+  const isSameSeed = seed === undefined || seed === file.seed;
+  const seededFile = isSameSeed ? file : { ...file, seed, model: undefined, shared: undefined };
   return data === undefined ? seededFile : withLoadedDataset(seededFile, data);
 }
 
@@ -67,6 +69,16 @@ export function checkDisplayLimits({ config }: Pick<RunInputs, "config">): strin
   return `the page shows up to ${MAX_DISPLAYED_SHARDS} shards on ${MAX_DISPLAYED_MACHINES} machines. Use the command line for larger clusters.`;
 }
 
+/** The content of a link or a shared file as its recipient gets it, unless the page cannot show one of its branches. */
+export function receiveSharedRun(result: LinkResult): LinkResult {
+  if (!result.ok) return result;
+  const { content } = result;
+  const [problem] = [content, ...content.branches].flatMap(({ inputs }) => checkDisplayLimits(inputs) ?? []);
+  return problem === undefined
+    ? { ok: true, content: contentFromLink(content) }
+    : { ok: false, fault: "senseless", problem: `The run cannot be opened: ${problem}` };
+}
+
 /** Only the first warning fits in a notice. */
 function formatWarnings(name: string, [first, ...otherWarnings]: readonly string[]): string | undefined {
   if (first === undefined) return undefined;
@@ -75,7 +87,7 @@ function formatWarnings(name: string, [first, ...otherWarnings]: readonly string
 
 /** Parses and compiles a scenario file, or says why it cannot be opened. `name` appears in the messages. */
 export function parseScenarioRun(text: string, name: string, choices: ScenarioOverrides = {}): FileRun | LoadFailure {
-  if (text.length > MAX_SCENARIO_BYTES) return { problem: `“${name}” is too large for a scenario file.` };
+  if (text.length > MAX_SCENARIO_BYTES) return { problem: describeOversizedFile(name) };
   const checkResult = parseScenarioText(text);
   if (!checkResult.ok) return { problem: `“${name}” cannot be opened: ${checkResult.problem}` };
   const file = applyOverrides(checkResult.value, choices);
@@ -96,7 +108,12 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
   // Skip warnings about settings: lessons and puzzles use bad ones on purpose, and an exported run's author has seen
   // them.
   const isAuthored = (file.scenes ?? puzzle) !== undefined || file.inclusive === true;
-  const warning = formatWarnings(name, [...checkResult.warnings, ...(isAuthored ? [] : compiled.value.warnings)]);
+  const warnings = [...checkResult.warnings, ...(isAuthored ? [] : compiled.value.warnings)];
+  // A file that has been edited into a lesson or a puzzle, or that asks for its own view, is no longer a shared moment.
+  const isShared = file.shared !== undefined && (file.scenes ?? puzzle ?? view.initial) === undefined;
+  const shared = isShared ? receiveSharedRun(decodeSharedFile(file)) : undefined;
+  if (shared?.ok === false) warnings.push(`shared: is ignored, so remove it. ${shared.problem}`);
+  const warning = formatWarnings(name, warnings);
   if (puzzle !== undefined) {
     return { ...createLoadedPuzzle(name, withoutSolution(inputs, puzzle), puzzle, view.speed), warning };
   }
@@ -111,5 +128,6 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
     lesson: decodeLesson(file),
     olderEnd,
     warning,
+    shared: shared?.ok ? shared.content : undefined,
   };
 }

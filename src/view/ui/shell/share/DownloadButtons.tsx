@@ -3,10 +3,11 @@ import { Download, Image as Picture } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
+import { toSeconds } from "../../../../base/units.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { describeQuorumSettings } from "../../../narration/replication/quorumSettingsText.ts";
 import type { Caption } from "../../files/imageExport/caption.ts";
-import { buildExportFileName, runToScenarioText } from "../../files/scenarios/scenarioFiles.ts";
+import { describeOversizedFile, MAX_SCENARIO_BYTES, runToScenarioText } from "../../files/scenarios/scenarioFiles.ts";
 import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { download } from "../../shared/controls/download.ts";
@@ -60,7 +61,10 @@ export function DownloadButtons({
   const save = async (format: Format): Promise<void> => {
     setProblem(undefined);
     try {
-      download(buildExportFileName(content, content.moment.at, format), await createFile(format));
+      const name = `replicascope-${content.inputs.config.seed}-at-${toSeconds(content.moment.at).toFixed(3)}s.${format}`;
+      const file = await createFile(format);
+      download(name, file);
+      if (format === "json" && file.size > MAX_SCENARIO_BYTES) setProblem(describeOversizedFile(name));
     } catch (error) {
       setProblem(`The file was not saved. ${errorMessage(error)}`);
     }

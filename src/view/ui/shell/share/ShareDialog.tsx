@@ -8,10 +8,12 @@ import { roundTripsExactly } from "../../../../data/link/runDocument.ts";
 import { contentToShare } from "../../../../data/link/sharing.ts";
 import { interruptRun, resumeRun } from "../../../controllers/timeline/playback.ts";
 import { getLecturerToken } from "../../../storage/lecturerToken.ts";
+import { whyLinkIsRefused } from "../../files/scenarios/linkRefusal.ts";
 import { toEmbedUrl } from "../../shared/browser/embedUrl.ts";
 import { getPageUrl } from "../../shared/browser/pageUrl.ts";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { MAX_QR_URL_LENGTH } from "../../shared/controls/encodeQrCode.ts";
+import { FieldError } from "../../shared/controls/Field.tsx";
 import { LinkField } from "../../shared/controls/LinkField.tsx";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { DatasetNote } from "./DatasetNote.tsx";
@@ -83,6 +85,8 @@ interface SharedRun {
   readonly content: RunContent;
   /** The part of the link from "#" on. */
   readonly fragment: string;
+  /** Why the page would refuse that link. */
+  readonly refusal: string | undefined;
 }
 
 /** The open run as it is shared, or the reason why that is impossible. */
@@ -105,7 +109,8 @@ function useShareableRun(): ShareResult | undefined {
       // The link opens a paused run.
       const pausedContent = contentToShare({ ...content, isPlaying: false });
       if (!roundTripsExactly(pausedContent)) throw new Error("Part of this run cannot be exported exactly.");
-      setSharing({ content: pausedContent, fragment: `#${linkFragment(pausedContent)}` });
+      const fragment = `#${linkFragment(pausedContent)}`;
+      setSharing({ content: pausedContent, fragment, refusal: whyLinkIsRefused(fragment) });
     };
     prepare().catch((error: unknown) => {
       if (!isCancelled) setSharing({ problem: errorMessage(error) });
@@ -136,34 +141,44 @@ export default function ShareDialog() {
       </DialogFrame>
     );
   }
-  const { content, fragment } = shareResult;
+  const { content, fragment, refusal } = shareResult;
   const embedTarget = chooseShareTarget(fragment, scenario);
+  const lessonKind = scenario?.puzzle === undefined ? "lesson" : "puzzle";
+  const embedRefusal = embedTarget.isLesson ? whyLinkIsRefused(embedTarget.urlSuffix, `This ${lessonKind}`) : refusal;
   const isFile = new URL(page).protocol === "file:";
-  const qrTarget = chooseQrTarget(content, scenario, MAX_QR_URL_LENGTH - page.length);
+  const maxQrLength = MAX_QR_URL_LENGTH - page.length;
+  const qrTarget = refusal === undefined ? chooseQrTarget(content, scenario, maxQrLength) : embedTarget;
+  const momentLabel = embedTarget.isLesson ? "Link to this moment" : "Link";
   return (
     <DialogFrame
       title="Share this moment"
-      description={`The link${embedTarget.isLesson ? " to this moment" : ""} opens the run exactly as it is at ${formatClock(content.moment.at)}, ready to continue.`}
+      description={`The ${refusal === undefined ? momentLabel.toLowerCase() : "file"} opens the run exactly as it is at ${formatClock(content.moment.at)}, ready to continue.`}
       wide
     >
-      {embedTarget.isLesson ? (
+      {!embedTarget.isLesson ? null : embedRefusal === undefined ? (
         <LinkField
           address={`${page}${embedTarget.urlSuffix}`}
-          label={`Link to the ${scenario?.puzzle === undefined ? "lesson" : "puzzle"}`}
+          label={`Link to the ${lessonKind}`}
           note={`It opens ${embedTarget.description}.`}
         />
-      ) : null}
-      <LinkField
-        address={`${page}${fragment}`}
-        label={embedTarget.isLesson ? "Link to this moment" : "Link"}
-        note={isFile ? "This page is a local file, so the link only works on this computer." : undefined}
-        isPrimary={!embedTarget.isLesson}
-      />
+      ) : (
+        <FieldError>{`${embedRefusal} Send the ${lessonKind}’s own file instead.`}</FieldError>
+      )}
+      {refusal === undefined ? (
+        <LinkField
+          address={`${page}${fragment}`}
+          label={momentLabel}
+          note={isFile ? "This page is a local file, so the link only works on this computer." : undefined}
+          isPrimary={!embedTarget.isLesson}
+        />
+      ) : (
+        <FieldError>{`${refusal} Click File (JSON), and send that file instead.`}</FieldError>
+      )}
       <DatasetNote dataset={content.inputs.config.workload.dataset} />
       <div className="auto-columns stack gap-4 items-start">
-        <ShareQrCode page={page} onPage={setPage} target={qrTarget} />
+        {embedRefusal === undefined ? <ShareQrCode page={page} onPage={setPage} target={qrTarget} /> : null}
         <div className="stack gap-3">
-          {isFile ? null : (
+          {isFile || embedRefusal !== undefined ? null : (
             <EmbedField
               address={`${page}${embedTarget.urlSuffix}`}
               title={scenario?.title}
@@ -171,7 +186,7 @@ export default function ShareDialog() {
             />
           )}
           <DownloadButtons content={content} page={page} />
-          <p className="note">The file is a scenario. Drop it on this page to open it.</p>
+          <p className="note">The file is a scenario. Drop it on this page to open this moment.</p>
           {getLecturerToken() === undefined ? null : (
             <p className="note">Students can answer by phone. Press F to present, then choose “Show the join code”.</p>
           )}

@@ -6,15 +6,21 @@ import { decodeTextFile } from "../../../../data/scenarios/parsing/fileText.ts";
 import { SCENARIO_FORMAT } from "../../../../data/scenarios/schema.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import type { VectorImportRequest } from "../../../store/layout/dialogs.ts";
-import { MAX_SCENARIO_BYTES } from "../../files/scenarios/scenarioFiles.ts";
+import { describeOversizedFile, MAX_SCENARIO_BYTES } from "../../files/scenarios/scenarioFiles.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { openScenario } from "../../teaching/lessons/openScenario.ts";
+import { openSharedRun } from "./runContent.ts";
 
 /** Matches a scenario's `format` field, but not the same text escaped inside a string in a vector file. */
 const SCENARIO_FORMAT_PATTERN = new RegExp(String.raw`\bformat\b[^\\]{1,200}?${SCENARIO_FORMAT}`);
 
+/** A large file is recognised by this much of each end, because its `format` may follow its actions. */
+const SAMPLE_BYTES = 2_000_000;
+
 /** True if the file is meant to be a scenario, in JSON or YAML. */
-function looksLikeScenario(bytes: Uint8Array): boolean {
+async function looksLikeScenario(file: File): Promise<boolean> {
+  const sample = new Blob([file.slice(0, SAMPLE_BYTES), file.slice(Math.max(SAMPLE_BYTES, file.size - SAMPLE_BYTES))]);
+  const bytes = new Uint8Array(await sample.arrayBuffer());
   const text = peekText(bytes);
   return (/^\W*[{/#]/.test(text) || detectUnsupportedFormat(bytes) === "YAML") && SCENARIO_FORMAT_PATTERN.test(text);
 }
@@ -32,11 +38,11 @@ function openImportDialog({ store }: AppServices, from: NonNullable<VectorImport
 export async function openFile(services: AppServices, file: File): Promise<void> {
   await notifyOnError(services, async () => {
     const { notify } = services.store.getState();
-    const bytes = file.size <= MAX_SCENARIO_BYTES ? new Uint8Array(await file.arrayBuffer()) : undefined;
-    if (bytes === undefined || !looksLikeScenario(bytes)) return openImportDialog(services, file);
-    const text = decodeTextFile(bytes);
+    if (!(await looksLikeScenario(file))) return openImportDialog(services, file);
+    if (file.size > MAX_SCENARIO_BYTES) return notify(describeOversizedFile(file.name));
+    const text = decodeTextFile(new Uint8Array(await file.arrayBuffer()));
     if (!text.ok) return notify(`“${file.name}” cannot be opened: ${text.problem}.`);
-    return openScenario(services, text.value, file.name);
+    return openScenario(services, text.value, file.name, { openSharedRun });
   });
 }
 

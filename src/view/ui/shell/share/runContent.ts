@@ -25,6 +25,7 @@ import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { restoreSavedLesson } from "../../teaching/lessons/savedProgress.ts";
 import { deserializePuzzle } from "../../teaching/puzzle/puzzleLoading.ts";
+import { describeSharedRun } from "./historyNotice.ts";
 import { captureSelection, restoreSelection } from "./viewSelection.ts";
 
 function countEvents(frame: Frame): TotalEvents {
@@ -41,8 +42,7 @@ function getPosition(frame: Frame): RunMoment {
 export async function captureOpenRun({ session, frames, store }: AppServices): Promise<RunContent> {
   const { inputs, at } = await session.inputs();
   const frame = frames.realFrame;
-  const { isPlaying, playbackRate, scenario, view, searchK, branches, currentBranch } = store.getState();
-  const { panel } = store.getState();
+  const { isPlaying, playbackRate, scenario, view, panel, searchK, branches, currentBranch } = store.getState();
   const selected = captureSelection(store.getState());
   const isAtRest = frame !== undefined && !frame.isPlaying && frame.loadProgress === undefined;
   return {
@@ -57,12 +57,7 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
     ...(searchK === undefined ? {} : { neighbours: searchK }),
     branch: currentBranch.name === FIRST_BRANCH.name ? undefined : currentBranch.name,
     modeSwitch: currentBranch.modeSwitch,
-    branches: branches.map(({ name, inputs: branchInputs, at: branchAt, modeSwitch }) => ({
-      name,
-      inputs: branchInputs,
-      at: branchAt,
-      modeSwitch,
-    })),
+    branches: branches.map(({ id: _, ...branch }) => branch),
   };
 }
 
@@ -121,6 +116,16 @@ export const openRunContent = intention(async (turn, content: RunContent, isNew:
     if (content.isPlaying && content.puzzle === undefined) await run.play();
   }
   return { isOpen: true, history: compareHistory(moment.hash, frame.runHash) };
+});
+
+/** Opens the run of a link or a shared file, and says whether it matches the original. Resolves to true if it is open. */
+export const openSharedRun = intention(async (turn, content: RunContent, isNew: boolean): Promise<boolean> => {
+  const opened = await openRunContent(turn, content, isNew);
+  if (!opened?.isOpen) return false;
+  // The host page explains an embedded run.
+  const notice = isEmbedded() && opened.history === "same" ? undefined : describeSharedRun(content, opened.history);
+  if (notice !== undefined) turn.store.getState().notifyInFull(notice, isNew ? "undo" : undefined);
+  return true;
 });
 
 /** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */

@@ -21,6 +21,7 @@ import { loadBuiltInLesson } from "../../teaching/lessons/builtInLessons.ts";
 import { followLecture } from "../../teaching/lessons/followedLecture.ts";
 import { openScenario } from "../../teaching/lessons/openScenario.ts";
 import { loadBuiltInPuzzle, SOLVED_PARAM, withFriendScore } from "../../teaching/puzzle/puzzleLoading.ts";
+import { openSharedRun } from "./runContent.ts";
 
 const MAX_SEED = 4_294_967_295;
 
@@ -120,7 +121,7 @@ function requestScenarioRun(scenario: LoadedScenario): RequestedRun {
   return { run: { inputs, at, scenario }, notice: `“${title}” is running.` };
 }
 
-/** Returns undefined if the request is invalid, needs more data, or is a lesson with questions. */
+/** Returns undefined if the request is invalid, needs more data, or is a lesson with questions or a shared file. */
 export async function resolveRequestedRun(request: UrlRequest | undefined): Promise<RequestedRun | undefined> {
   if (request?.kind === "seed") return requestDefaultRun(request.seed);
   if (request?.kind === "builtIn") return requestScenarioRun(request.scenario);
@@ -128,8 +129,8 @@ export async function resolveRequestedRun(request: UrlRequest | undefined): Prom
   const { name, seed } = request;
   const text = await fetchScenario(name);
   const result = typeof text === "string" ? parseScenarioRun(text, name, { seed }) : text;
-  // `openFromUrlQuery` opens lessons later, once the page has loaded.
-  return "problem" in result || result.lesson !== undefined
+  // `openFromUrlQuery` opens those later, once the page has loaded.
+  return "problem" in result || (result.lesson ?? result.shared) !== undefined
     ? undefined
     : { ...requestScenarioRun(result), warning: result.warning };
 }
@@ -150,7 +151,8 @@ export async function openFromUrlQuery(services: AppServices, query: string): Pr
     case "file": {
       const { name, seed } = request;
       const text = await fetchScenario(name);
-      return typeof text === "string" ? openScenario(services, text, name, { seed }) : notify(text.problem);
+      if (typeof text !== "string") return notify(text.problem);
+      return openScenario(services, text, name, { seed, openSharedRun });
     }
     case "seed": {
       const { run, notice } = requestDefaultRun(request.seed);

@@ -1,6 +1,6 @@
 /** Links from an exported comparison back to its runs. */
-import { MAX_LINK_LENGTH } from "../../../../data/link/fragment.ts";
-import { linkFragment } from "../../../../data/link/link.ts";
+import { linkFragment, readLink } from "../../../../data/link/link.ts";
+import { createPausedRunContent } from "../../../../data/link/runContent.ts";
 import { roundTripsExactly } from "../../../../data/link/runDocument.ts";
 import { contentToShare } from "../../../../data/link/sharing.ts";
 import type { ComparedSpan } from "../../../../model/protocol/comparison.ts";
@@ -8,17 +8,7 @@ import type { RunInputs } from "../../../../model/protocol/session.ts";
 
 /** The address that opens a run, paused at the start of `span`. Undefined if a link cannot hold the run exactly. */
 export function buildRunLink(page: string, inputs: RunInputs, span: ComparedSpan): string | undefined {
-  const content = contentToShare({
-    inputs,
-    moment: { at: span.from, eventCount: undefined, hash: undefined },
-    speed: 1,
-    isPlaying: false,
-    lesson: undefined,
-    panel: undefined,
-    view: undefined,
-    branch: undefined,
-    branches: [],
-  });
+  const content = contentToShare(createPausedRunContent(inputs, span.from));
   const fragment = linkFragment(content);
-  return fragment.length <= MAX_LINK_LENGTH && roundTripsExactly(content) ? `${page}#${fragment}` : undefined;
+  return readLink(fragment).ok && roundTripsExactly(content) ? `${page}#${fragment}` : undefined;
 }

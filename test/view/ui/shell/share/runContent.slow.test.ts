@@ -162,7 +162,6 @@ describe("a scenario file", () => {
     ["format: replicascope-scenario", "“a.json” cannot be opened: the file is YAML"],
     ["[]", "“a.json” cannot be opened: must be an object, not []"],
     [`{"format":"replicascope-scenario","version":9}`, "“a.json” cannot be opened: version: the file has version 9"],
-    [" ".repeat(4_000_001), "“a.json” is too large for a scenario file."],
   ])("is rejected with a reason if it is invalid", (text, words) => {
     const found = parseScenarioRun(text, "a.json");
     expect("problem" in found ? found.problem : "").toContain(words);

@@ -7,7 +7,9 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { readLink } from "../../../../../src/data/link/link.ts";
 import { intention } from "../../../../../src/view/controllers/intentions/intention.ts";
 import type { LoadedScenario } from "../../../../../src/view/store/lessons/lessonState.ts";
+import type { ViewState } from "../../../../../src/view/store/viewStore.ts";
 import { isReachableByOthers } from "../../../../../src/view/ui/shared/browser/pageUrl.ts";
+import { parseLink } from "../../../../../src/view/ui/shell/share/parseLink.ts";
 import { buildEmbedHtml } from "../../../../../src/view/ui/shell/share/ShareDialog.tsx";
 import {
   buildBuiltInQuery,
@@ -15,6 +17,7 @@ import {
   parsePublicUrl,
 } from "../../../../../src/view/ui/shell/share/shareTarget.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { compileInputs } from "../../../../support/compileInputs.ts";
 import { aFrame } from "../../../../support/frames.ts";
 import { renderDialogs } from "../../../../support/renderDialogs.tsx";
 
@@ -28,13 +31,13 @@ const before = location.href;
 beforeEach(() => history.replaceState(null, "", "/r/"));
 afterEach(() => history.replaceState(null, "", before));
 
-async function openShare(scenario?: LoadedScenario) {
+async function openShare(scenario?: LoadedScenario, state: Partial<ViewState> = {}) {
   const app = await renderDialogs({ frame: aFrame() });
-  if (scenario !== undefined) act(() => app.store.patchState({ scenario }));
+  act(() => app.store.patchState({ scenario, ...state }));
   await app.user.keyboard("s");
   const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
   for (let picture = 0; picture < 3; picture += 1) await app.emit();
-  await dialog.findAllByLabelText(/^Link/);
+  await dialog.findByRole("button", { name: "File (JSON)" });
   return { ...app, dialog };
 }
 
@@ -152,6 +155,39 @@ describe("a user-written lesson", () => {
     const scenes = read.ok ? read.content.lessonDefinition?.scenes : undefined;
     expect(scenario.lesson.scenes.some(({ notes }) => notes !== "")).toBe(true);
     expect(scenes).toEqual(scenario.lesson.scenes.map((scene) => ({ ...scene, notes: "" })));
+  });
+});
+
+describe("a link that the page would refuse", () => {
+  const longText = "a".repeat(2_000_000);
+  const branch = { id: 7, name: "Other", inputs: compileInputs({}), at: seconds(1) };
+
+  it.each([
+    [{ name: longText }, /^This run is too large for a link\. Click File \(JSON\)/],
+    [{ name: "" }, /^This run has no link, because the page would refuse it: .*name: must not be empty/],
+    [{ inputs: compileInputs({ shards: { count: 13 } }) }, /the page shows up to 12 shards.*Click File \(JSON\)/],
+  ])("is replaced by the reason and the file (%#)", async (changes, reason) => {
+    const { dialog } = await openShare(undefined, { branches: [{ ...branch, ...changes }] });
+    expect(dialog.getByRole("status")).toHaveTextContent(reason);
+    expect(dialog.getByText(/^The file opens the run exactly/)).toBeVisible();
+    // There is no link, no embed code and no form for a QR code.
+    expect(dialog.queryAllByRole("textbox")).toEqual([]);
+  });
+
+  it("is not offered for a lesson, whose moment still has a link", async () => {
+    const { dialog } = await openShare({ ...whoLeads(), name: "mine.json", title: longText });
+    expect(dialog.getByText("This lesson is too large for a link. Send the lesson’s own file instead.")).toBeVisible();
+    expect(dialog.getAllByRole("textbox")).toEqual([dialog.getByLabelText("Link to this moment")]);
+  });
+
+  it("leaves a built-in lesson its short link", async () => {
+    const { dialog } = await openShare(whoLeads(), { branches: [{ ...branch, name: longText }] });
+    expect(dialog.getByLabelText(/^Link/)).toHaveDisplayValue(/\?lesson=who-leads$/);
+    expect(dialog.getByLabelText(/^Embed/)).toHaveDisplayValue(/\?lesson=who-leads&/);
+  });
+
+  it("tells a recipient what is open instead", () => {
+    expect(parseLink("run=1.AAAA")).toMatchObject({ problem: expect.stringMatching(/\. The default run is open/) });
   });
 });
 
