@@ -387,7 +387,7 @@ const layers: readonly Layer[] = [
     ],
     packages: [],
   },
-  { path: "view/storage", layers: ["base", protocol, "data", "drill"], packages: ["idb"] },
+  { path: "view/storage", layers: ["base", protocol, "data", "drill"], packages: ["idb", "zod"] },
   ...shared.map((path, place) => uiLayer(path, shared.slice(0, place))),
   ...Object.entries(features).map(([feature, imported]) => uiLayer(inUi(feature), [...shared, ...imported.map(inUi)])),
   // The files directly in shell assemble the page, so they may import all of the view.

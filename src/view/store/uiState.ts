@@ -1,7 +1,6 @@
 /** The state that is independent of the simulation. Each slice has a file of named actions beside it. */
 
 import { type FollowingState, INITIAL_FOLLOWING_STATE } from "./following/followingState.ts";
-import { INITIAL_LOG_DRAFT_STATE, type LogDraftState } from "./initialLogs/logDraft.ts";
 import { INITIAL_LAYOUT_STATE, type LayoutState } from "./layout/layoutState.ts";
 import { INITIAL_LESSON_STATE, type LessonState } from "./lessons/lessonState.ts";
 import { INITIAL_NOTICE_STATE, type NoticeState } from "./notices/noticeState.ts";
@@ -19,7 +18,6 @@ export interface UiState
     SearchState,
     FollowingState,
     LessonState,
-    LogDraftState,
     PresentingState,
     UndoState,
     PendingState,
@@ -41,7 +39,6 @@ export const INITIAL_UI_STATE: UiState = {
   ...INITIAL_SEARCH_STATE,
   ...INITIAL_FOLLOWING_STATE,
   ...INITIAL_LESSON_STATE,
-  ...INITIAL_LOG_DRAFT_STATE,
   ...INITIAL_PRESENTING_STATE,
   ...INITIAL_UNDO_STATE,
   ...INITIAL_PENDING_STATE,

@@ -6,7 +6,6 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { setShownNames } from "../names/shownNames.ts";
 import { followingActions } from "./following/followingActions.ts";
-import { logDraftActions } from "./initialLogs/logDraftActions.ts";
 import { decideLayout } from "./layout/decideLayout.ts";
 import { layoutActions } from "./layout/layoutActions.ts";
 import { viewActions } from "./layout/viewActions.ts";
@@ -31,7 +30,6 @@ const TRANSITIONS = {
   ...searchActions,
   ...followingActions,
   ...lessonActions,
-  ...logDraftActions,
   ...presentingActions,
   ...undoActions,
   ...pendingActions,

@@ -24,6 +24,7 @@ import { setReplicationMode } from "../../../controllers/replication/replication
 import type { Turn } from "../../../controllers/services.ts";
 import { REAL_RATE, SLOW_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
+import { storeUnfinishedLogs } from "../../../storage/typedLogs.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { isNarratedDiagram } from "../../../store/diagramStory.ts";
 import { PANEL_NAMES, type PanelName } from "../../../store/layout/layoutState.ts";
@@ -162,7 +163,8 @@ export const tryLessonSuggestion = intention(async (turn): Promise<void> => {
 export const editLessonLogs = intention(async (turn, at: Micros): Promise<void> => {
   await startSandbox(turn, { at, speed: SLOW_RATE, suggestion: "" });
   await turn.run.refresh();
-  turn.store.getState().editPresentLogs();
+  storeUnfinishedLogs(undefined);
+  turn.store.getState().openDialog({ kind: "logs" });
 });
 
 /** Raises the playback speed if a failover would take too long to watch. */

@@ -1,6 +1,7 @@
 /** The dialog in which a teacher types or pastes the logs of an exercise. */
 import { type ClipboardEvent, type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { deepEqual } from "../../../../../base/equality.ts";
 import { replicaIds } from "../../../../../base/ids.ts";
 import { configAt } from "../../../../../drill/setupOfConfig.ts";
 import { MAX_UI_REPLICAS } from "../../../../../model/protocol/config/config.ts";
@@ -8,14 +9,21 @@ import { MAX_INITIAL_ENTRIES, MAX_INITIAL_TERM } from "../../../../../model/prot
 import { completeInitialLogs } from "../../../../../model/protocol/initialLogs/logHistory.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { EXERCISE_START, replaceRun } from "../../../../controllers/runLifecycle.ts";
+import {
+  hasUnsavedLogs,
+  type LogDraft,
+  loadTypedLogs,
+  MAX_EARLIER_LOGS,
+  storeUnfinishedLogs,
+} from "../../../../storage/typedLogs.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { createInitialLogsRun } from "../../../../store/initialLogs/initialLogsRun.ts";
-import type { LogDraft } from "../../../../store/initialLogs/logDraft.ts";
 import type { SavedRun } from "../../../../store/timeline/undoState.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { InputField } from "../../../shared/controls/InputField.tsx";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import {
@@ -27,19 +35,31 @@ import {
   haveSameLogs,
   pasteRows,
   removeRow,
+  summarizeDraft,
 } from "./drafts.ts";
 import { LogRowFields, listPreviewIndexes } from "./LogRowFields.tsx";
 import { OPTIONAL_FIELDS, readDraft } from "./readDraft.ts";
 import "./logEditor.css";
 
+interface ShownDraft {
+  readonly draft: LogDraft;
+  /** False for an unchanged example, or other logs that the user can load again. */
+  readonly isTyped: boolean;
+  /** What Undo brings back, until the user types again. */
+  readonly replaced?: ShownDraft | undefined;
+}
+
 function LogEditor({ inputs, at }: SavedRun): ReactNode {
   const services = useServices();
-  const { editLogs, logsSubmitted, startedLogs } = services.store.getState();
+  const { unfinished, earlier } = loadTypedLogs();
   const [present] = useState(() => draftPresentLogs(services.frames.realFrame));
-  const starting = draftStartingLogs(inputs, startedLogs);
-  const edited = useViewState(({ editedLogs }) => editedLogs);
-  const draft =
-    edited ?? (present && !(starting && haveSameLogs(present, starting)) ? present : starting) ?? EMPTY_DRAFT;
+  const starting = draftStartingLogs(inputs, earlier);
+  const ofRun = present && !(starting && haveSameLogs(present, starting)) ? present : starting;
+  const [shown, setShown] = useState<ShownDraft>({
+    draft: unfinished ?? ofRun ?? EMPTY_DRAFT,
+    isTyped: unfinished !== undefined,
+  });
+  const { draft, replaced } = shown;
   const { rows, firstIndex } = draft;
   const isPlainRaft = useViewState((state) => selectSupports(state, "initialLogs"));
   const [wantsState, setWantsState] = useState<boolean>();
@@ -53,26 +73,34 @@ function LogEditor({ inputs, at }: SavedRun): ReactNode {
   const showsState = (wantsState ?? hasState) || (problem !== undefined && problem.field !== "terms");
 
   const findRowField = (slot: number) => form.current?.querySelectorAll("fieldset")[slot]?.querySelector("input");
-  const edit = (next: LogDraft, focusedSlot?: number) => {
+  const show = (next: ShownDraft, focusedSlot?: number, editedFrom?: LogDraft) => {
     setRefusal(undefined);
     // Emptying the last optional field must not hide it.
     if (showsState) setWantsState(true);
-    flushSync(() => editLogs(next));
+    storeUnfinishedLogs(next.isTyped ? next.draft : undefined, editedFrom);
+    flushSync(() => setShown(next));
     if (focusedSlot !== undefined) findRowField(focusedSlot)?.focus();
   };
+  const edit = (next: LogDraft, focusedSlot?: number, undoesTo?: ShownDraft) =>
+    show({ draft: next, isTyped: true, replaced: undoesTo }, focusedSlot, draft);
+  const load = (source: LogDraft) =>
+    show({ draft: source, isTyped: false, replaced: shown }, source === EMPTY_DRAFT ? 0 : undefined);
   const paste = (event: ClipboardEvent, slot: number) => {
     const pasted = pasteRows(draft, slot, event.clipboardData.getData("text/plain"));
     if (pasted === undefined) return;
     event.preventDefault();
     if (typeof pasted === "string") setRefusal({ slot, message: pasted });
-    else edit(pasted, pasted.rows.length - 1);
+    else show({ draft: pasted, isTyped: true, replaced: shown }, pasted.rows.length - 1);
   };
   const start = (event: FormEvent) => {
     event.preventDefault();
     if (problem ?? firstIndexProblem) return form.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();
     const downIds = replicaIds(rows.length).filter((_, slot) => rows[slot]?.isDown);
     const run = { ...EXERCISE_START, inputs: createInitialLogsRun(configAt(inputs, at), logs, downIds) };
-    logsSubmitted(draft);
+    // Even an example joins the earlier drafts, from which the run gets its labels back.
+    storeUnfinishedLogs(draft, draft);
+    storeUnfinishedLogs(undefined);
+    services.store.getState().closeDialog();
     void replaceRun(services, { ...run, view: "logs" }, "Started a new run from your logs.");
   };
   const sources = {
@@ -102,13 +130,31 @@ function LogEditor({ inputs, at }: SavedRun): ReactNode {
           {Object.entries(sources).map(
             ([name, source]) =>
               source && (
-                <Button key={name} onClick={() => edit(source, source === EMPTY_DRAFT ? 0 : undefined)}>
+                <Button key={name} onClick={() => load(source)}>
                   {name}
                 </Button>
               ),
           )}
+          {replaced && <Button onClick={() => show(replaced, 0)}>Undo</Button>}
         </div>
-        {draft === EMPTY_DRAFT && edited === undefined ? (
+        {earlier.length === 0 ? null : (
+          <SelectField
+            label={`Your earlier logs (the last ${MAX_EARLIER_LOGS} are kept)`}
+            value={String(earlier.findIndex((other) => deepEqual(other, draft)))}
+            choices={[
+              { value: "-1", label: "Choose…" },
+              ...earlier.map((other, index) => ({ value: String(index), label: summarizeDraft(other) })),
+            ]}
+            onChoose={(index) => load(earlier[Number(index)] ?? draft)}
+          />
+        )}
+        {hasUnsavedLogs() ? (
+          <FieldError>
+            This browser cannot save what you type, so closing or reloading the page loses it. To keep the logs, start
+            from them and choose Share.
+          </FieldError>
+        ) : null}
+        {draft === EMPTY_DRAFT && replaced === undefined ? (
           <p className="note">The present logs cannot be copied, so the rows start empty.</p>
         ) : null}
         <div className="log-editor-row small muted" aria-hidden="true">
@@ -127,7 +173,7 @@ function LogEditor({ inputs, at }: SavedRun): ReactNode {
               onChange={(change) => edit({ ...draft, rows: rows.with(slot, { ...row, ...change }) })}
               onPaste={(event) => paste(event, slot)}
               onEnter={slot + 1 < rows.length ? () => findRowField(slot + 1)?.focus() : undefined}
-              onRemove={() => edit(removeRow(draft, slot), Math.min(slot, rows.length - 2))}
+              onRemove={() => edit(removeRow(draft, slot), Math.min(slot, rows.length - 2), shown)}
             />
             {refusal?.slot === slot ? <FieldError>{refusal.message}</FieldError> : null}
           </div>

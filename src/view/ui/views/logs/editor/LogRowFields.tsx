@@ -3,7 +3,7 @@ import { Trash2 } from "lucide-react";
 import { type ClipboardEvent, type ReactNode, useId } from "react";
 import { nameOf, replicaId, replicaIds } from "../../../../../base/ids.ts";
 import { type InitialLog, MAX_INITIAL_ENTRIES } from "../../../../../model/protocol/initialLogs/initialLogs.ts";
-import type { DraftRow } from "../../../../store/initialLogs/logDraft.ts";
+import type { DraftRow } from "../../../../storage/typedLogs.ts";
 import { defaultTermHue } from "../../../drawing/figures/termHues.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { IconButton } from "../../../shared/controls/IconButton.tsx";

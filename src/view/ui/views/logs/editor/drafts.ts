@@ -7,7 +7,7 @@ import { MAX_UI_REPLICAS } from "../../../../../model/protocol/config/config.ts"
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { MAX_INITIAL_ENTRIES } from "../../../../../model/protocol/initialLogs/initialLogs.ts";
 import type { RunInputs } from "../../../../../model/protocol/session.ts";
-import type { DraftRow, LogDraft } from "../../../../store/initialLogs/logDraft.ts";
+import type { DraftRow, LogDraft } from "../../../../storage/typedLogs.ts";
 import { isLogKnown, listTerms } from "../logTerms.ts";
 import { parseLogText } from "./logText.ts";
 import { readDraft } from "./readDraft.ts";
@@ -41,8 +41,8 @@ export function draftPresentLogs(frame: Frame | undefined): LogDraft | undefined
   return readDraft(draft).problem === undefined ? draft : undefined;
 }
 
-/** The logs from which a run started, if it was given some. Prefers `typed`, if that is how the user entered them. */
-export function draftStartingLogs({ config, commands }: RunInputs, typed: LogDraft | undefined): LogDraft | undefined {
+/** The logs from which a run started, if it was given some. Prefers the one of `typed` in which the user entered them. */
+export function draftStartingLogs({ config, commands }: RunInputs, typed: readonly LogDraft[]): LogDraft | undefined {
   const downSlots = commands.flatMap(({ at, command, script }) =>
     at === 0 && script && command.kind === "crash" ? [slotOf(command.replicaId)] : [],
   );
@@ -53,10 +53,20 @@ export function draftStartingLogs({ config, commands }: RunInputs, typed: LogDra
     commitIndex: String(commitIndex ?? ""),
     isDown: downSlots.includes(slot),
   }));
-  const draft = rows && { rows, firstIndex: "" };
-  return draft && typed && haveSameLogs(draft, typed) && deepEqual(readDraft(draft).logs, readDraft(typed).logs)
-    ? typed
-    : draft;
+  if (rows === undefined) return undefined;
+  const draft = { rows, firstIndex: "" };
+  const { logs } = readDraft(draft);
+  const original = typed.find((candidate) => {
+    const reading = readDraft(candidate);
+    const isValid = (reading.problem ?? reading.firstIndexProblem) === undefined;
+    return isValid && haveSameLogs(draft, candidate) && deepEqual(logs, reading.logs);
+  });
+  return original ?? draft;
+}
+
+/** A draft on one line, such as "S1 1 1 2 / S2 1 1". */
+export function summarizeDraft({ rows }: LogDraft): string {
+  return rows.map(({ label, terms }) => `${label} ${terms || "empty"}`.trim()).join(" / ");
 }
 
 /** True if the same replicas are down, and all entries have the same terms. */

@@ -10,7 +10,7 @@ import {
   findInitialLogProblem,
   type InitialLogProblem,
 } from "../../../../../model/protocol/initialLogs/logProblems.ts";
-import type { DraftRow, LogDraft } from "../../../../store/initialLogs/logDraft.ts";
+import type { DraftRow, LogDraft } from "../../../../storage/typedLogs.ts";
 import { isWholeNumber, parseLogLine } from "./logText.ts";
 
 export const OPTIONAL_FIELDS = ["currentTerm", "votedFor", "commitIndex"] as const;

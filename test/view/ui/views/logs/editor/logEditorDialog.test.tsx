@@ -1,7 +1,10 @@
 import { act, screen } from "@testing-library/react";
 import { describe, expect, test } from "vitest";
 import { undoRun } from "../../../../../../src/view/controllers/runLifecycle.ts";
+import { loadTypedLogs, MAX_EARLIER_LOGS, storeUnfinishedLogs } from "../../../../../../src/view/storage/typedLogs.ts";
+import { createRow } from "../../../../../../src/view/ui/views/logs/editor/drafts.ts";
 import { FIGURE_7_LOGS } from "../../../../../support/initialLogScenarios.ts";
+import { refuseLocalStorage } from "../../../../../support/refuseLocalStorage.ts";
 import { renderDialogs } from "../../../../../support/renderDialogs.tsx";
 
 const logField = (name: string) =>
@@ -117,5 +120,60 @@ describe("the log editor", () => {
     await start();
     expect(startedLogs()?.at(-1)).toEqual({ terms: [5, 8], currentTerm: 8, votedFor: 2 });
     expect(session.opened.at(-1)?.inputs.commands).toMatchObject([{ at: 0, command: { kind: "crash", replicaId: 3 } }]);
+  });
+});
+
+describe("typed logs", () => {
+  const draftOf = (terms: string) => ({ rows: [createRow(terms)], firstIndex: "" });
+
+  test("are stored with their labels and first index, without a copy for each key", async () => {
+    const { paste, user } = await openEditor();
+    await paste("3 4\nS1: 3\nS2: 3 4");
+    await user.keyboard(" 4 5");
+    expect(JSON.parse(localStorage.getItem("replicascope-typed-logs") ?? "")).toEqual({
+      unfinished: { rows: [createRow("3", "S1"), createRow("3 4 4 5", "S2")], firstIndex: "3" },
+      earlier: [],
+    });
+  });
+
+  test.each(["Raft’s Figure 7", "Clear", "Remove r1"])("come back with Undo after %s", async (name) => {
+    const { paste, press } = await openEditor();
+    await paste("1 2\n1");
+    await press(name);
+    await press("Undo");
+    expect([readRows(), document.activeElement]).toEqual([["1 2", "1"], logField("r1")]);
+    expect(loadTypedLogs().unfinished?.rows).toHaveLength(2);
+  });
+
+  test("can be chosen again after an example has replaced them and the editor was closed", async () => {
+    const { paste, press, user, open } = await openEditor();
+    await paste("S1: 1 2\nS2: 1");
+    await press("Raft’s Figure 7");
+    await user.keyboard("{Escape}");
+    await open();
+    await user.selectOptions(screen.getByRole("combobox", { name: /^Your earlier logs/ }), "S1 1 2 / S2 1");
+    expect(readRows()).toEqual(["1 2", "1"]);
+  });
+
+  test("of another tab are kept, up to the limit", async () => {
+    const { paste, user } = await openEditor();
+    await paste("1 2\n1");
+    for (let term = 1; term <= MAX_EARLIER_LOGS + 1; term += 1) storeUnfinishedLogs(draftOf(String(term)));
+    await user.keyboard(" 3");
+    const { unfinished, earlier } = loadTypedLogs();
+    expect([unfinished?.rows[1]?.terms, earlier[0], earlier.length]).toEqual(["1 3", draftOf("21"), MAX_EARLIER_LOGS]);
+  });
+
+  test("stay in the page, with a warning, while the browser refuses them", async () => {
+    const { paste, user, open } = await openEditor();
+    const refusal = refuseLocalStorage();
+    await paste("1 2\n1");
+    await user.keyboard("{Escape}");
+    await open();
+    expect(readRows()).toEqual(["1 2", "1"]);
+    expect(screen.getByText(/cannot save what you type/)).toBeVisible();
+    refusal.end();
+    await user.type(logField("r2"), " 2");
+    expect(screen.queryByText(/cannot save what you type/)).toBeNull();
   });
 });
