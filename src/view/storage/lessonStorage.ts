@@ -25,7 +25,7 @@ export function storeLesson(
   { id, text }: StoredLesson,
   storage: LessonStorage | undefined = tryLocalStorage(),
 ): string | undefined {
-  const advice = "Download its file, or it will be lost when you close this page.";
+  const advice = "Download its file, or it will be lost when you close this page or edit another lesson.";
   if (storage === undefined) return `This browser cannot save lessons. ${advice}`;
   try {
     storage.setItem(PREFIX + id, text);

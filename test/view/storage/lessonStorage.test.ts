@@ -41,7 +41,7 @@ it("tells the user what to do when storage is full", () => {
   const shelf = storage(2);
   expect(storeLesson({ id: "a", text: "one" }, shelf)).toBeUndefined();
   expect(storeLesson({ id: "b", text: "two" }, shelf)).toBe(
-    "This browser has no space left for lessons. Download its file, or it will be lost when you close this page. Then delete others under Lessons.",
+    "This browser has no space left for lessons. Download its file, or it will be lost when you close this page or edit another lesson. Then delete others under Lessons.",
   );
   expect(loadStoredLessons(shelf)).toEqual([{ id: "a", text: "one" }]);
 });

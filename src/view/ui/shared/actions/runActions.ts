@@ -36,8 +36,7 @@ export const RUN_ACTIONS = {
     name: "Edit my lesson…",
     group: "Run",
     help: { description: "Open the lesson editor", synonyms: [] },
-    isAllowed: ({ lessonDraft }) => lessonDraft !== undefined,
-    notAllowedReason: "Add a scene first.",
+    isAllowed: hasRun,
     ...opensDialog({ kind: "ownLesson", first: "takeRun" }),
   },
   cluster: {

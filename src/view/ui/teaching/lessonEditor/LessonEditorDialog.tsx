@@ -1,11 +1,13 @@
 import "./editor.css";
 import { Download, Link, Play } from "lucide-react";
-import { useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useRef, useState } from "react";
 import { MAX_LINK_LENGTH } from "../../../../data/link/fragment.ts";
 import { linkFragment } from "../../../../data/link/link.ts";
 import type { LessonMetadata } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import type { StoredLesson } from "../../../storage/lessonStorage.ts";
+import { markUnfinishedLesson } from "../../../storage/unfinishedLesson.ts";
 import { type LessonDraft, listMissingTexts, withScene } from "../../../store/lessons/lessonDraft.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
@@ -14,15 +16,18 @@ import { FieldError } from "../../shared/controls/Field.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { buildShareUrl, LinkField } from "../../shared/controls/LinkField.tsx";
 import { NumberField } from "../../shared/controls/NumberField.tsx";
-import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { ActionSelectors } from "./ActionSelectors.tsx";
 import { TextField } from "./fields.tsx";
 import {
   addScene,
+  copyIfChangedElsewhere,
   draftToRunContent,
   draftToScenarioText,
+  finishDraft,
   getInputsIfDifferent,
   playDraft,
+  readTitle,
   reopenLessonEditor,
   saveLesson,
 } from "./lessonDraft.ts";
@@ -120,13 +125,11 @@ function ExportButtons({ lesson }: Pick<LessonProps, "lesson">) {
   );
 }
 
-function ProblemList({ lesson, problems }: Pick<LessonProps, "lesson"> & { readonly problems: readonly string[] }) {
+function ProblemList({ lesson, problem }: Pick<LessonProps, "lesson"> & { readonly problem: string | undefined }) {
   const missing = listMissingTexts(lesson);
   return (
     <div role="status">
-      {problems.map((problem) => (
-        <FieldError key={problem}>{problem}</FieldError>
-      ))}
+      {problem === undefined ? null : <FieldError>The answers could not be computed: {problem}</FieldError>}
       {missing.length === 0 ? null : (
         <details>
           <summary>Still missing: {missing.length}</summary>
@@ -163,21 +166,23 @@ function ReplaceRunPrompt({ lesson, onChange }: LessonProps) {
   );
 }
 
+const COPY_NOTE = "Another tab has changed this lesson. That version stays in Lessons, and you are now editing a copy.";
+
 function Editor({ lesson, onChange }: LessonProps) {
   const services = useServices();
-  const close = useCloseDialog();
   const sentence = useRef<HTMLTextAreaElement>(null);
   const { plan, problem } = useSceneAnswers(lesson, lesson.scenes);
   const [saveError, setSaveError] = useState<string>();
-  useEffect(() => setSaveError(saveLesson(lesson)), [lesson]);
+  const [isCopy, setCopy] = useState(false);
+  useEffect(() => {
+    const copy = copyIfChangedElsewhere(lesson);
+    if (copy === undefined) return setSaveError(saveLesson(lesson));
+    setCopy(true);
+    onChange(copy);
+  }, [lesson, onChange]);
+  const storageNote = saveError ?? (isCopy ? COPY_NOTE : undefined);
   const { place, scenes } = lesson;
   const scene = scenes[place];
-  const begin = () => {
-    close();
-    services.store.getState().closeDraft();
-    services.store.getState().notify(`“${lesson.title}” is saved in Lessons. Your next scene will start a new lesson.`);
-  };
-  const failed = problem === undefined ? [] : [`The answers could not be computed: ${problem}`];
   return (
     <DialogFrame
       title="My lesson"
@@ -187,7 +192,7 @@ function Editor({ lesson, onChange }: LessonProps) {
     >
       <ReplaceRunPrompt lesson={lesson} onChange={onChange} />
       <div className="editor stack one-column gap-4 items-start">
-        {scene === undefined ? <p>The lesson has no scenes yet.</p> : null}
+        {scene === undefined ? <p>The lesson has no scenes, and is not saved until it has one.</p> : null}
         <SceneList lesson={lesson} plan={plan} onChange={onChange} />
         {scene === undefined ? null : (
           <SceneForm
@@ -201,7 +206,7 @@ function Editor({ lesson, onChange }: LessonProps) {
         )}
         <MetadataForm lesson={lesson} onChange={onChange} />
       </div>
-      <ProblemList lesson={lesson} problems={[...failed, ...(saveError === undefined ? [] : [saveError])]} />
+      <ProblemList lesson={lesson} problem={problem} />
       {scene === undefined ? null : (
         <div className="gap-3 row wrap">
           <Button kind="main" onClick={() => void playDraft(services, lesson)}>
@@ -209,7 +214,12 @@ function Editor({ lesson, onChange }: LessonProps) {
             Try it
           </Button>
           <ExportButtons lesson={lesson} />
-          <LinkButton onPress={begin}>Start a new lesson</LinkButton>
+          <LinkButton onPress={() => finishDraft(services, lesson)}>Start a new lesson</LinkButton>
+        </div>
+      )}
+      {storageNote === undefined ? null : (
+        <div className="editor-storage frame pad-y-2 pad-x-3" role="alert">
+          <FieldError>{storageNote}</FieldError>
         </div>
       )}
     </DialogFrame>
@@ -225,15 +235,39 @@ export default function LessonEditorDialog({ initialAction }: LessonEditorDialog
   const services = useServices();
   const { store } = services;
   const lesson = useViewState((state) => state.lessonDraft);
-  useEffect(() => {
-    if (initialAction === undefined) return;
-    const prepare = initialAction === "addScene" ? addScene : reopenLessonEditor;
-    void notifyOnError(services, () => prepare(services)).then(() => {
+  const [unfinished, setUnfinished] = useState<StoredLesson>();
+  const prepare = useCallback(
+    async (action: typeof addScene | typeof reopenLessonEditor) => {
+      setUnfinished(undefined);
+      const choice = await action(services);
       const { dialog, closeDialog } = store.getState();
+      if (choice) setUnfinished(choice);
       // If the dialog was not reopened, the operation failed and a notice already says why.
-      if (dialog?.kind === "ownLesson" && dialog.first !== undefined) closeDialog();
-    });
-  }, [services, store, initialAction]);
+      else if (dialog?.kind === "ownLesson" && dialog.first !== undefined) closeDialog();
+    },
+    [services, store],
+  );
+  useEffect(() => {
+    if (initialAction !== undefined) void prepare(initialAction === "addScene" ? addScene : reopenLessonEditor);
+  }, [prepare, initialAction]);
+  const beginNew = () => {
+    markUnfinishedLesson(undefined);
+    void prepare(addScene);
+  };
+  if (unfinished !== undefined)
+    return (
+      <DialogFrame
+        title="Continue your lesson?"
+        description={`You were writing “${readTitle(unfinished.text)}”, which uses a different run. It stays in Lessons if you start a new one.`}
+      >
+        <div className="buttons">
+          <Button kind="main" onClick={() => void prepare(reopenLessonEditor)}>
+            Continue with its run
+          </Button>
+          <Button onClick={beginNew}>Start a new lesson</Button>
+        </div>
+      </DialogFrame>
+    );
   if (lesson === undefined || initialAction !== undefined) return null;
   return <Editor lesson={lesson} onChange={store.getState().editDraft} />;
 }

@@ -6,7 +6,8 @@ import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import { decodeLesson } from "../../../../../src/data/scenarios/lessons/lessonFile.ts";
 import { parseScenarioText } from "../../../../../src/data/scenarios/parsing/scenarioText.ts";
 import type { PlanScenes } from "../../../../../src/model/protocol/lessons/lessonScenes.ts";
-import { loadStoredLessons } from "../../../../../src/view/storage/lessonStorage.ts";
+import { loadStoredLessons, storeLesson } from "../../../../../src/view/storage/lessonStorage.ts";
+import { refuseLocalStorage } from "../../../../support/refuseLocalStorage.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 import "../../../../../src/view/ui/teaching/lessonEditor/LessonEditorDialog.tsx";
 import "../../../../../src/view/ui/teaching/catalog/UserLessonList.tsx";
@@ -186,4 +187,68 @@ it("previews the lesson and then returns to the editor", async () => {
   const again = await screen.findByRole("dialog", { name: "My lesson" });
   expect(field(again, "Sentence")).toHaveValue("r1 leads.");
   expect(store.getState().scenario).toBeUndefined();
+});
+
+/** Writes a scene, and leaves the page as a reload does: with the stored lesson, but without its draft. */
+async function writeAndForget() {
+  const app = await openEditor();
+  await app.user.type(field(app.dialog, "Sentence"), "First.{Escape}");
+  act(() => app.store.getState().closeDraft());
+  return app;
+}
+
+function changeStoredLesson(change: (text: string) => string): void {
+  const { id, text } = assertDefined(loadStoredLessons()[0], "the lesson");
+  storeLesson({ id, text: change(text) });
+}
+
+const readSentences = () =>
+  Object.fromEntries(readSavedLessons().map((lesson) => [lesson?.title, lesson?.scenes.map(({ say }) => say)]));
+
+it("continues the lesson in a new tab, until the user starts a new one", async () => {
+  const { user } = await writeAndForget();
+  sessionStorage.clear();
+  await user.keyboard("a");
+  const finish = await screen.findByRole("button", { name: "Start a new lesson" });
+  expect(readSentences()).toEqual({ "My lesson": ["First.", ""] });
+  await user.click(finish);
+  await user.keyboard("a");
+  await screen.findByRole("dialog", { name: "My lesson" });
+  expect(readSentences()).toEqual({ "My lesson": ["First.", ""], "My lesson 2": [""] });
+});
+
+it("reopens the lesson from the menu after a reload", async () => {
+  const { user } = await writeAndForget();
+  await chooseFromMainMenu(user, "Run", "Edit my lesson…");
+  expect(field(await screen.findByRole("dialog", { name: "My lesson" }), "Sentence")).toHaveValue("First.");
+});
+
+it.each([
+  ["Continue with its run", { "My lesson": ["First."] }],
+  ["Start a new lesson", { "My lesson": ["First."], "My lesson 2": [""] }],
+])("asks about an unfinished lesson of another run: %s", async (name, sentences) => {
+  const { user } = await writeAndForget();
+  changeStoredLesson((text) => JSON.stringify({ ...JSON.parse(text), seed: 999 }));
+  await user.keyboard("a");
+  await user.click(await screen.findByRole("button", { name }));
+  await screen.findByRole("dialog", { name: "My lesson" });
+  expect(readSentences()).toEqual(sentences);
+});
+
+it("continues in a copy if another tab has changed the lesson", async () => {
+  const { user, dialog } = await openEditor();
+  await user.type(field(dialog, "Sentence"), "First.");
+  changeStoredLesson((text) => text.replace("First.", "Theirs."));
+  await user.keyboard(" Ours.");
+  expect(readSentences()).toEqual({ "My lesson": ["Theirs."], "My lesson (copy)": ["First. Ours."] });
+  expect(within(dialog).getByRole("alert")).toHaveTextContent(/^Another tab has changed this lesson/);
+});
+
+it("never calls a lesson saved that the browser has refused", async () => {
+  const { user, store, dialog } = await openEditor();
+  refuseLocalStorage();
+  await user.type(field(dialog, "Sentence"), "First.");
+  expect(within(dialog).getByRole("alert")).toHaveTextContent(/no space left.*Download its file/);
+  await user.click(within(dialog).getByRole("button", { name: "Start a new lesson" }));
+  expect(store.getState().notice?.text).toMatch(/^The latest changes to “My lesson” were not saved/);
 });
