@@ -1,26 +1,13 @@
 /** Stores which lessons the user has completed and what they guessed, but not whether the guesses were correct. */
-import { tryLocalStorage, trySetLocalItem } from "./safeLocalStorage.ts";
+import * as z from "zod/mini";
+import { trySetLocalItem } from "./safeLocalStorage.ts";
+import { loadStoredJson } from "./storedJson.ts";
 
 const STORAGE_KEY = "replicascope-course";
 
-/** The user's guesses as text, keyed by lesson name. */
-type CompletedLessons = Readonly<Record<string, readonly string[]>>;
-
-function isProgress(value: unknown): value is CompletedLessons {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
-  return Object.values(value).every(
-    (answers) => Array.isArray(answers) && answers.every((answer) => typeof answer === "string"),
-  );
-}
-
-/** Returns an empty record if storage is unavailable or its content is invalid. */
-export function loadCompletedLessons(): CompletedLessons {
-  try {
-    const stored: unknown = JSON.parse(tryLocalStorage()?.getItem(STORAGE_KEY) ?? "{}");
-    return isProgress(stored) ? stored : {};
-  } catch {
-    return {};
-  }
+/** The user's guesses as text, keyed by lesson name. Empty if storage is unavailable or its content is invalid. */
+export function loadCompletedLessons(): Readonly<Record<string, readonly string[]>> {
+  return loadStoredJson(STORAGE_KEY, z.record(z.string(), z.array(z.string()))) ?? {};
 }
 
 /** Marks a lesson as completed. Returns false if that could not be stored. */

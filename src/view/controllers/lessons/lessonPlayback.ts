@@ -46,7 +46,8 @@ function formatGuesses({ lesson, guesses }: LessonProgress): readonly string[] {
 function showStep(turn: Turn, progress: LessonProgress): Promise<void> {
   const { store } = turn;
   store.getState().showLessonStep(progress);
-  if (progress.step === "over") saveCompletedLesson(store.getState().scenario?.name ?? "", formatGuesses(progress));
+  if (progress.step === "over" && !saveCompletedLesson(store.getState().scenario?.name ?? "", formatGuesses(progress)))
+    store.getState().notify("This browser could not save that you have finished the lesson.");
   return moveRun(turn, progress);
 }
 

@@ -41,6 +41,7 @@ import { installLessonShortcuts } from "./lessonShortcuts.ts";
 import { PresentButton } from "./PresentButton.tsx";
 import { FollowUpLinks, QuestionOutcome } from "./QuestionOutcome.tsx";
 import { SandboxPanel } from "./SandboxPanel.tsx";
+import { SavedPlace } from "./SavedPlace.tsx";
 import { SceneMetricDisplay } from "./SceneMetricDisplay.tsx";
 import { editLessonLogs, openSandbox, tryLessonSuggestion } from "./sandbox.ts";
 import { useLessonLayout } from "./sceneView.ts";
@@ -195,7 +196,7 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
   }, [name]);
   const narration = (
     <>
-      {" "}
+      <SavedPlace />
       <WhatIfAnswer
         className="stack gap-3"
         title="lesson-title what-if-title bold balanced"
