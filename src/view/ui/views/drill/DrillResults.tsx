@@ -17,6 +17,7 @@ import { DrillNotes } from "./DrillNotes.tsx";
 import { DrillProgress } from "./DrillProgress.tsx";
 import { getDrillSession } from "./drillSession.ts";
 import type { Progress, Searches } from "./drillState.ts";
+import { FullTableDialog } from "./FullTableDialog.tsx";
 import { Remedy } from "./Remedy.tsx";
 import { ResultsTable } from "./ResultsTable.tsx";
 
@@ -95,9 +96,9 @@ export function DrillResults({ progress, searches, offeredSetup, onOfferAnswered
           <p className="grow-wide">
             The stage has a different cluster: {nameSetup(offeredSetup)}, {describeSetupSize(offeredSetup)}.
           </p>
-          {canAdd ? <Button onClick={() => acceptOffer(columns.length, offeredSetup)}>Add it</Button> : null}
-          <Button onClick={() => acceptOffer(0, offeredSetup)}>
-            {columns.length > 1 ? "Put it in the first column" : "Test it instead"}
+          <Button onClick={() => drill.requestColumn((index) => acceptOffer(index, offeredSetup))}>Add it</Button>
+          <Button className="drill-replace" onClick={() => acceptOffer(0, offeredSetup)}>
+            Replace “{columns[0]?.name}”
           </Button>
           <Button kind="quiet" onClick={onOfferAnswered}>
             Dismiss
@@ -123,6 +124,7 @@ export function DrillResults({ progress, searches, offeredSetup, onOfferAnswered
         {isPhone ? buttons : null}
         <DrillNotes table={table} isFolded={isPhone} />
       </div>
+      <FullTableDialog columns={columns} />
       {editedIndex === undefined ? null : (
         <ClusterFormDialog
           title={isAdding ? "Add a cluster" : "Edit the cluster"}

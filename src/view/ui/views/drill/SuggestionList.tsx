@@ -16,11 +16,10 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { identifyCell } from "./cellSelection.ts";
-import { findColumnTarget, withCluster } from "./clusterList.ts";
+import { findColumn, withCluster } from "./clusterList.ts";
 import { getDrillSession, type SuggestionPurpose } from "./drillSession.ts";
 import { type Progress, type SelectedCell, suggestionKey } from "./drillState.ts";
 
-const BUTTON_LABELS = { existing: "Show its column", last: "Replace the last column", new: "Add as a column" } as const;
 const VERDICTS = { pending: "not tried yet", helps: "helps", noGain: "does not help here" } as const;
 
 interface SuggestionListProps {
@@ -44,12 +43,12 @@ export function SuggestionItem({
   const { title, detail, plan, caveats } = suggestion.change;
   const [mainGain, ...otherGains] = describeGain(suggestion, selected.failure);
   const price = describePrice(suggestion);
-  const columnTarget = findColumnTarget(columns, plan.setup);
-  const target = { ...selected, column: columnTarget.index };
-  const compare = (): void => {
+  const existingColumn = findColumn(columns, plan.setup);
+  const compareIn = (column: number): void => {
+    const target = { ...selected, column };
     flushSync(() => {
-      if (columnTarget.kind !== "existing")
-        drill.setClusters(withCluster(columns, target.column, { name: "", setup: plan.setup }));
+      if (existingColumn === undefined)
+        drill.setClusters(withCluster(columns, column, { name: "", setup: plan.setup }));
       drill.select(target);
     });
     document.getElementById(identifyCell(target))?.focus();
@@ -77,8 +76,10 @@ export function SuggestionItem({
           </dd>
         ))}
       </dl>
-      <Button onClick={compare}>
-        {BUTTON_LABELS[columnTarget.kind]}
+      <Button
+        onClick={() => (existingColumn === undefined ? drill.requestColumn(compareIn) : compareIn(existingColumn))}
+      >
+        {existingColumn === undefined ? "Add as a column" : "Show its column"}
         <span className="sr-only">: {title}</span>
       </Button>
     </li>

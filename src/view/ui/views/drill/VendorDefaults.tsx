@@ -6,7 +6,7 @@ import { applyChange } from "../../../../drill/suggestions/applyChange.ts";
 import { compareWithDefaults } from "../../../../drill/vendorDefaults.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
-import { findColumnTarget, withCluster } from "./clusterList.ts";
+import { findColumn, withCluster } from "./clusterList.ts";
 import { getDrillSession } from "./drillSession.ts";
 
 export function VendorDefaults({ columns }: { readonly columns: readonly DrillColumn[] }): ReactNode {
@@ -16,17 +16,15 @@ export function VendorDefaults({ columns }: { readonly columns: readonly DrillCo
       columns.map(({ setup }) => {
         const { sentences, settings } = compareWithDefaults(setup);
         const changedSetup = settings.length === 0 ? undefined : applyChange(setup, { settings });
-        return {
-          text: sentences.join(" "),
-          offer: changedSetup && { setup: changedSetup, ...findColumnTarget(columns, changedSetup) },
-        };
+        const isNew = changedSetup !== undefined && findColumn(columns, changedSetup) === undefined;
+        return { text: sentences.join(" "), offer: isNew ? changedSetup : undefined };
       }),
     [columns],
   );
   /** The default becomes the first column, because the headline is about that one. */
-  const test = (lastIndex: number, setup: ClusterSetup): void => {
-    const clusters = withCluster(columns, lastIndex, { name: "", setup });
-    drill.setClusters([...clusters.slice(lastIndex), ...clusters.slice(0, lastIndex)]);
+  const test = (index: number, setup: ClusterSetup): void => {
+    const clusters = withCluster(columns, index, { name: "", setup });
+    drill.setClusters([...clusters.slice(index, index + 1), ...clusters.toSpliced(index, 1)]);
   };
   if (comparisons.every(({ text }) => text === "")) return null;
   return (
@@ -35,10 +33,10 @@ export function VendorDefaults({ columns }: { readonly columns: readonly DrillCo
       {comparisons.map(({ text, offer }, index) => (
         <td key={index}>
           <p className="warning">{text}</p>
-          {offer === undefined || offer.kind === "existing" ? null : (
-            <LinkButton onPress={() => test(offer.index, offer.setup)}>
-              Test the default{offer.kind === "last" ? " instead of the last column" : ""}
-              <span className="sr-only">: {nameSystem(offer.setup)}</span>
+          {offer === undefined ? null : (
+            <LinkButton onPress={() => drill.requestColumn((column) => test(column, offer))}>
+              Test the default
+              <span className="sr-only">: {nameSystem(offer)}</span>
             </LinkButton>
           )}
         </td>

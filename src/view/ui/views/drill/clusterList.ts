@@ -3,7 +3,7 @@
 import { deepEqual } from "../../../../base/equality.ts";
 import { plural } from "../../../../base/formatText.ts";
 import { configOfSetup } from "../../../../drill/clusterSetup.ts";
-import { MAX_DRILL_CLUSTERS, planColumn } from "../../../../drill/drillPlan.ts";
+import { planColumn } from "../../../../drill/drillPlan.ts";
 import type { ClusterSetup, DrillCluster, DrillColumn } from "../../../../drill/drillTypes.ts";
 import { configWithoutVectors, presetOfSetup } from "../../../../drill/setupChanges.ts";
 import { chooseDistinctName, nameSetup } from "../../../../drill/setupText.ts";
@@ -25,13 +25,8 @@ function chooseDefaultName(setup: ClusterSetup, otherClusters: readonly DrillClu
   return isResized ? `${name}, ${plural(count(setup), "replica")}` : name;
 }
 
-interface ColumnTarget {
-  readonly kind: "existing" | "new" | "last";
-  readonly index: number;
-}
-
-/** The column that has this cluster, or else a new one. A full table gives up its last column. */
-export function findColumnTarget(columns: readonly DrillColumn[], setup: ClusterSetup): ColumnTarget {
+/** The index of the column that has this cluster, if any. */
+export function findColumn(columns: readonly DrillColumn[], setup: ClusterSetup): number | undefined {
   const { testedSetup } = planColumn({ name: "", setup });
   // One setup may spell out a value that the other takes from its preset, and a database can have several presets.
   const index = columns.findIndex(
@@ -39,10 +34,7 @@ export function findColumnTarget(columns: readonly DrillColumn[], setup: Cluster
       presetOfSetup(column.setup)?.database === presetOfSetup(setup)?.database &&
       deepEqual(configOfSetup(column.testedSetup), configOfSetup(testedSetup)),
   );
-  if (index >= 0) return { kind: "existing", index };
-  return columns.length < MAX_DRILL_CLUSTERS
-    ? { kind: "new", index: columns.length }
-    : { kind: "last", index: MAX_DRILL_CLUSTERS - 1 };
+  return index < 0 ? undefined : index;
 }
 
 /** Puts `cluster` at `index`, which may be one past the end. An empty name becomes the setup's default name. */

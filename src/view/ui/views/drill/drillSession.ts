@@ -1,7 +1,7 @@
 /** The page's drill: its table and searches, and the work on them. It outlives the view, so returning computes nothing. */
 import { createStore } from "zustand/vanilla";
 import type { LinkedCluster } from "../../../../drill/drillLink.ts";
-import { planDrill } from "../../../../drill/drillPlan.ts";
+import { MAX_DRILL_CLUSTERS, planDrill } from "../../../../drill/drillPlan.ts";
 import type { DrillCluster, DrillColumn, DrillTable, LossSearch } from "../../../../drill/drillTypes.ts";
 import { createLossSearch, findShortestLoss } from "../../../../drill/lossSearch.ts";
 import { runDrill } from "../../../../drill/runDrill.ts";
@@ -81,6 +81,13 @@ export class DrillSession {
     this.store.setState(({ suggestions }) => ({
       suggestions: new Map([...suggestions].filter(([key]) => keptKeys.includes(key))),
     }));
+  }
+
+  /** Calls `fillColumn` with the index of a new column or, in a full table, of the column that the user gives up. */
+  requestColumn(fillColumn: (index: number) => void): void {
+    const count = this.store.getState().table?.value.columns.length ?? 0;
+    if (count < MAX_DRILL_CLUSTERS) fillColumn(count);
+    else this.store.setState({ fillColumn });
   }
 
   openLinked(clusters: readonly LinkedCluster[]): void {

@@ -31,6 +31,8 @@ export interface DrillState {
   readonly selected: SelectedCell | undefined;
   /** The stage's setup as JSON, when the user last accepted or declined to test it. */
   readonly answeredStageSetup?: string;
+  /** Set while the user is asked which column of a full table to give up. It puts the new cluster there. */
+  readonly fillColumn?: ((index: number) => void) | undefined;
 }
 
 export function searchKey({ testedSetup }: DrillColumn): string {

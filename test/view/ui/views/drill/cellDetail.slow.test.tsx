@@ -24,6 +24,7 @@ async function renderDrill(clusters: readonly LinkedCluster[], openTrialPool = o
 const complete = () => screen.findByText(/^The drill is complete/);
 const button = (name: string | RegExp) => screen.getByRole("button", { name });
 const detail = () => screen.getByRole("region", { name: /^The leader is isolated/ });
+const readNames = () => screen.getAllByRole("columnheader").map(({ textContent }) => textContent);
 const searched = () => screen.findByText(/changes that were tried$/);
 
 it("explains a cell, and adds a suggestion as a column that has the promised result", async () => {
@@ -92,19 +93,32 @@ it("shows a suggestion's caveat with a link to its source", async () => {
   );
 });
 
-it("replaces the last column if the table is full", async () => {
+it("asks which cluster a suggestion replaces if the table is full", async () => {
   const { user } = await renderDrill([
     ASYNC,
     { ...ASYNC, name: "B", selected: "leader-isolated" },
     { ...ASYNC, name: "C" },
   ]);
   await searched();
-  await user.click(button(/^Replace the last column.*Set mode to quorum/));
-  expect(screen.getAllByRole("columnheader").map(({ textContent }) => textContent)).toEqual([
-    "Async",
-    "B",
-    "Quorum, W = 2",
+  await user.click(button(/^Add as a column.*Set mode to quorum/));
+  await user.click(button("Cancel"));
+  expect(readNames()).toEqual(["Async", "B", "C"]);
+  await user.click(button(/^Add as a column.*Set mode to quorum/));
+  await user.click(button("Replace “B”"));
+  expect(readNames()).toEqual(["Async", "Quorum, W = 2", "C"]);
+});
+
+it("asks which cluster the default installation replaces, and keeps the others", async () => {
+  const { store, user } = await renderApp({ shows: "plain", openTrialPool: createWorkers(0).open });
+  const drillLink = drillLinkFragment([
+    { name: "Ours", setup: { cluster: { preset: "qdrant" } } },
+    { ...ASYNC, name: "B" },
+    { ...ASYNC, name: "C" },
   ]);
+  act(() => store.patchState({ view: "drill", drillLink }));
+  await user.click(await screen.findByRole("button", { name: /^Test the default/ }));
+  await user.click(button("Replace “B”"));
+  expect(readNames()).toEqual([expect.stringContaining("Qdrant"), "Ours", "C"]);
 });
 
 it("says why a cell without a loss has no guarantee, and suggests nothing for a good cell", async () => {
