@@ -14,7 +14,7 @@ import { SLOW_RATE } from "./view/layout/timeline/playbackSpeeds.ts";
 import { importLecturerTokenFromUrl } from "./view/storage/lecturerToken.ts";
 import { getPreviousAutosaveId } from "./view/storage/tabId.ts";
 import { FrameSource } from "./view/store/frameSource.ts";
-import type { ViewStore } from "./view/store/viewStore.ts";
+import type { ViewState, ViewStore } from "./view/store/viewStore.ts";
 import { enableOfflineSupport } from "./view/ui/shared/browser/offlineSupport.ts";
 import { retryWithBackoff } from "./view/ui/shared/browser/retry.ts";
 import { installTranslationGuard } from "./view/ui/shared/browser/translationGuard.ts";
@@ -86,10 +86,25 @@ async function openFirstSession(): Promise<Startup> {
   return { session, finishOpening: (services) => opener.openInitialRun(services, first, fallback) };
 }
 
-async function scheduleAutosave(services: AppServices): Promise<void> {
-  await sleep(BACKGROUND_WORK_DELAY_MS);
+/** Resolves once the store's state meets `isMet`. */
+function waitForState(store: ViewStore, isMet: (state: ViewState) => boolean): Promise<void> {
+  return new Promise((resolve) => {
+    if (isMet(store.getState())) return resolve();
+    const stop = store.subscribe((state) => {
+      if (!isMet(state)) return;
+      stop();
+      resolve();
+    });
+    return undefined;
+  });
+}
+
+/** Autosave starts early if the user acts, because a reload must have that action. */
+async function scheduleAutosave(services: AppServices, isNewTab: boolean): Promise<void> {
+  const firstAction = waitForState(services.store, ({ undoRuns }) => undoRuns.length > 0);
+  await Promise.race([sleep(BACKGROUND_WORK_DELAY_MS), firstAction]);
   const { startAutosaveAndNavigation } = await retryWithBackoff(importRunOpener);
-  await startAutosaveAndNavigation(services);
+  await startAutosaveAndNavigation(services, isNewTab);
 }
 
 /** Resolves when the browser is idle, or after a second of real time at the latest. */
@@ -115,16 +130,7 @@ async function preloadScripts(): Promise<void> {
 
 /** Resolves once the view store has received the run's first state or a failure. */
 function waitForFirstState(store: ViewStore): Promise<void> {
-  return new Promise((resolve) => {
-    const isThere = () => store.getState().runId > 0 || store.getState().runError !== undefined;
-    if (isThere()) return resolve();
-    const stop = store.subscribe(() => {
-      if (!isThere()) return;
-      stop();
-      resolve();
-    });
-    return undefined;
-  });
+  return waitForState(store, ({ runId, runError }) => runId > 0 || runError !== undefined);
 }
 
 /** Resolves when everything drawn so far is on the screen, or once the page is hidden. */
@@ -151,7 +157,7 @@ async function showDefaultRun(root: HTMLElement, session: PageSession): Promise<
   await waitForFirstState(services.store);
   mountPage(root, services);
   screen?.end();
-  void scheduleAutosave(services);
+  void scheduleAutosave(services, true);
   return services;
 }
 
@@ -170,7 +176,7 @@ async function showRequestedRun(
   // Wait briefly for the requested run. If it takes longer, the UI shows its progress.
   await Promise.race([runOpened, sleep(INITIAL_RUN_WAIT_MS)]);
   mountPage(root, services);
-  void runOpened.then(() => scheduleAutosave(services));
+  void runOpened.then(() => scheduleAutosave(services, false));
   return services;
 }
 

@@ -189,7 +189,7 @@ test("a corrupt link shows an error, opens the default run and keeps the autosav
   await expect(leader(page)).toBeVisible();
   await expect(replica(page, victim, "leader")).toBeVisible();
   await page.keyboard.press("o");
-  await page.getByRole("button", { name: /^Continue the last run: Seed 47/ }).click();
+  await page.getByRole("button", { name: "Continue the last run" }).click();
   await expect(replica(page, victim, "down")).toBeVisible();
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(replica(page, victim, "leader")).toBeVisible();

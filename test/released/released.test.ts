@@ -1,8 +1,7 @@
 // Checks that links, files and saved runs from earlier releases still open. `outcomes.slow.test.ts` covers those whose
 // run hash has changed. Never edit these fixtures; each release adds its own.
-import "fake-indexeddb/auto";
 import { openDB } from "idb";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { seconds } from "../../src/base/units.ts";
 import { evaluateReport } from "../../src/cli/evaluateReport.ts";
 import { findScenario } from "../../src/cli/findScenario.ts";
@@ -22,8 +21,9 @@ import { scenarioDataFile } from "../../src/data/scenarios/requiredDataFile.ts";
 import type { Run } from "../../src/model/cluster/run.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { type RunInputs, type SeekDestination, totalEvents } from "../../src/model/protocol/session.ts";
-import { RunStorage } from "../../src/view/storage/runStorage.ts";
+import { WorkStorage } from "../../src/view/storage/workStorage.ts";
 import { compileTestScenario } from "../cli/scenarioHelpers.ts";
+import { createProfile } from "../support/browserStorage.ts";
 import record from "./browser-record.json";
 import call from "./call.json";
 import links from "./links.json";
@@ -156,14 +156,13 @@ it.each(ownVectors)("a model 5 run whose vector file needs legacy parsing: $has"
 });
 
 it("a run saved in browser storage", async () => {
-  const stored = await openDB("released", 1, {
+  onTestFinished(createProfile().close);
+  const stored = await openDB("replicascope", 1, {
     upgrade: (fresh) => void fresh.createObjectStore("runs", { keyPath: "id" }),
   });
   await stored.put("runs", record);
   stored.close();
-  const shelf = await RunStorage.open("released");
-  const kept = await shelf.get(record.id);
-  shelf.close();
+  const kept = await (await WorkStorage.open(vi.fn())).getRun(record.id);
   expect(kept).toMatchObject({ kind: "named", name: "Monday: the leader dies", at: 7_020_490 });
   const content = contentOf(parseRunDocument(kept?.text ?? ""));
   expect(content.inputs.commands).toMatchObject([{ command: { kind: "aimed", verb: { kind: "crash" } } }]);

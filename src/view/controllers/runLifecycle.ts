@@ -179,7 +179,7 @@ async function resizeScenario({ session, store }: Turn, replicaCount: number): P
     sentence: describeResizedRestart(replicaCount),
     inputs,
     at,
-    scenario: isPuzzleOpen({ scenario }) ? undefined : scenario && { ...scenario, inputs },
+    scenario: isPuzzleOpen({ scenario }) ? undefined : scenario && { ...scenario, inputs, isChanged: true },
   };
 }
 

@@ -57,6 +57,8 @@ export interface Intentions {
   ): Promise<Result | undefined>;
   /** Calls `input`. If that appends intentions, returns a promise that resolves once the store shows how they ended. */
   track(input: () => void): Promise<void> | undefined;
+  /** Sets the function that is awaited after each intention, before the next one begins. It must not reject. */
+  afterEach(listener: () => Promise<void>): void;
   /** Cancels the replay or the index that is being computed. The intentions behind it are still applied. */
   cancel(): void;
 }

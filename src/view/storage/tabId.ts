@@ -8,6 +8,8 @@ import { readEntryField, writeEntry } from "./historyEntry.ts";
 
 export const TAB_ID_KEY = "replicascope-tab";
 
+const LOCK_PREFIX = "replicascope-";
+
 /** What a tab needs of the browser's lock manager. `holdLock` gets null at once if another tab has the lock. */
 interface TabLocks {
   readonly request: (
@@ -71,16 +73,22 @@ export function createTabIdStorage(): TabPlatform["storage"] {
 }
 
 /** True when no other tab has `id`. This tab then holds a lock on the id until it closes. */
-function tryLockId(id: string, locks: TabPlatform["locks"]): Promise<boolean> {
-  if (locks === undefined) return Promise.resolve(true);
+export function tryLockId(id: string, locks: TabPlatform["locks"]): Promise<boolean> {
+  if (!locks) return Promise.resolve(true);
   return new Promise((resolve) => {
     const holdLock = (lock: Lock | null): Promise<void> => {
       resolve(lock !== null);
       // The promise never resolves, so the lock is held as long as the tab exists.
       return lock === null ? Promise.resolve() : new Promise(() => undefined);
     };
-    locks.request(`replicascope-${id}`, { ifAvailable: true }, holdLock).catch(() => resolve(true));
+    locks.request(LOCK_PREFIX + id, { ifAvailable: true }, holdLock).catch(() => resolve(true));
   });
+}
+
+/** The ids that open tabs hold. A page that comes over plain HTTP has no locks, and a frame may be refused them. */
+export async function listOpenTabIds(): Promise<readonly string[]> {
+  const locks = await globalThis.navigator?.locks?.query().catch(() => undefined);
+  return (locks?.held ?? []).map(({ name = "" }) => name.replace(LOCK_PREFIX, ""));
 }
 
 /** Returns this tab's previous id if `shouldReuseId` is set and no other tab holds it. Otherwise claims a new id. */

@@ -32,6 +32,7 @@ export class IntentionQueue implements Intentions {
   #current: { readonly entry: Entry; readonly beganMs: number } | undefined;
   #turn: Turn | undefined;
   #isFrozen = false;
+  #afterEach: (() => Promise<void>) | undefined;
   #last: Promise<unknown> = Promise.resolve();
   /** The reasons for the refusals since the queue was last empty, and the notice that shows them. */
   #refusals: { readonly reasons: ReadonlySet<string>; readonly notice: Notice | undefined } | undefined;
@@ -74,6 +75,10 @@ export class IntentionQueue implements Intentions {
     return this.#last.then(() => this.#guard(() => this.#feed.refresh()));
   }
 
+  afterEach(listener: () => Promise<void>): void {
+    this.#afterEach = listener;
+  }
+
   cancel(): void {
     void this.#guard(() => this.#session.cancelOpening());
   }
@@ -90,6 +95,7 @@ export class IntentionQueue implements Intentions {
       this.#store.getState().countWaiting(this.#waiting.length);
       await entry.perform();
       this.#keepRefusalsShown();
+      if (this.#afterEach !== undefined) await this.#afterEach();
     }
     this.#current = undefined;
     this.#refusals = undefined;

@@ -29,6 +29,8 @@ export interface LoadedScenario {
   readonly olderEnd?: RunMoment | undefined;
   /** Present only in a run that was opened from the failover drill. */
   readonly drillResult?: DrillResult | undefined;
+  /** Set if `inputs` are no longer those of the file or lesson, because the user has resized the cluster. */
+  readonly isChanged?: true;
   /** The lesson that the user suspended to open this scenario, and the progress to resume from. */
   readonly suspendedLesson?: { readonly scenario: LoadedScenario; readonly progress: LessonProgress } | undefined;
 }

@@ -1,6 +1,6 @@
 import type { Micros } from "../../../base/units.ts";
 import type { PageState, StateChange, Transitions } from "../uiState.ts";
-import type { Notice, ShownStory } from "./noticeState.ts";
+import type { Notice, NoticeOffer, ShownStory } from "./noticeState.ts";
 
 export function notify({ notice }: PageState, text: string, action?: Notice["action"]): { readonly notice: Notice } {
   return { notice: { id: (notice?.id ?? 0) + 1, text, action, isSticky: false } };
@@ -16,6 +16,10 @@ export const noticeActions = {
   /** Shows a notice that stays until it is dismissed or replaced. */
   notifyUntilDismissed: (state, text: string): StateChange => ({
     notice: { ...notify(state, text).notice, isSticky: true },
+  }),
+  /** Shows a notice that stays until the user's next change to the run. */
+  notifyWithOffer: (state, text: string, offer: NoticeOffer): StateChange => ({
+    notice: { ...notify(state, text).notice, isSticky: true, offer },
   }),
   notifyInFull: (state, text: string, action: Notice["action"]): StateChange => ({
     notice: { ...notify(state, text, action).notice, isShownInFull: true },

@@ -2,11 +2,18 @@
 
 import type { Micros } from "../../../base/units.ts";
 
+export interface NoticeOffer {
+  readonly name: string;
+  readonly perform: () => unknown;
+}
+
 /** A notification shown over the stage, with an optional button. */
 export interface Notice {
   readonly id: number;
   readonly text: string;
   readonly action: "undo" | "redo" | "endScript" | undefined;
+  /** A button for anything that is not an `action`. */
+  readonly offer?: NoticeOffer;
   /** True when the message stays until it is dismissed or replaced. Otherwise it disappears by itself. */
   readonly isSticky: boolean;
   /** Set if every sentence matters, so that a small viewport does not shorten the message. */

@@ -16,12 +16,12 @@ import {
 } from "./undoHistory.ts";
 import type { SavedRun, ViolationView } from "./undoState.ts";
 
-/** Clears a notice that offers undo or redo, because it refers to the previous step. */
+/** Clears a notice that offers undo, redo or a run, because it refers to the previous step. */
 function takeUndoStep({ notice, isPlaying }: PageState, change: StateChange): StateChange {
   return {
     ...change,
     hasActedWhilePaused: !isPlaying,
-    notice: notice?.action === "undo" || notice?.action === "redo" ? undefined : notice,
+    notice: notice?.action === "undo" || notice?.action === "redo" || notice?.offer ? undefined : notice,
   };
 }
 

@@ -10,15 +10,12 @@ import { MAX_DIMENSION, MAX_ROWS } from "../../../../data/readers/vectorTable.ts
 import { describeParsingChange } from "../../../../data/scenarios/requiredDataFile.ts";
 import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";
 import { describeTruncatedTexts, type EmbeddedFile } from "../../../../data/texts/textFile.ts";
-import { findTextEmbedder, type RequiredDataset } from "../../../../model/protocol/dataset.ts";
+import type { RequiredDataset } from "../../../../model/protocol/dataset.ts";
+import type { Intention } from "../../../controllers/intentions/intention.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { startRun } from "../../../controllers/runLifecycle.ts";
 import { setTextQuery } from "../../../controllers/search/search.ts";
 import { formatCount } from "../../../store/format.ts";
 import type { RequiredVectors, VectorImportRequest } from "../../../store/layout/dialogs.ts";
-import { configForNewRun } from "../../../store/membership/membershipView.ts";
-import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
-import { withTrafficFor } from "../../../store/traffic.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
@@ -29,12 +26,12 @@ import { ColumnForm } from "./ColumnForm.tsx";
 import { EncodingQuestion } from "./EncodingQuestion.tsx";
 import { ImportProgress } from "./ImportProgress.tsx";
 import { Preview } from "./Preview.tsx";
-import { storeVectors } from "./storedVectors.ts";
+import { storeVectorsIfMissing } from "./storedVectors.ts";
 import { type FileImport, type ImportPhase, useFileImport } from "./useFileImport.ts";
 import { withVectors } from "./vectorsInUse.ts";
 
 const PRIVACY_NOTE =
-  "Your file is never uploaded. It is read in this browser, which keeps the last two files so that they survive a reload.";
+  "Your file is never uploaded. It is read in this browser, which keeps it for as long as a saved run or lesson uses it.";
 
 function describeMissingFile({ sourceName, data }: RequiredVectors): string {
   const size = data.bytes === undefined ? "" : ` (${formatFileSize(data.bytes)})`;
@@ -121,30 +118,8 @@ function resumeRun(services: AppServices, required: RequiredVectors, table: Load
     await withVectors(services, checked, () => required.resume(checked.data));
     const note = describeParsingChange(required.data, table.data);
     if (note !== undefined) services.store.getState().notify(note);
+    await storeVectorsIfMissing(services, checked.data);
   });
-  void storeVectors(checked);
-}
-
-function startImportedRun(services: AppServices, { table, truncatedCount }: EmbeddedFile, replicaCount: number): void {
-  const state = services.store.getState();
-  const config = configForNewRun(state);
-  if (config === undefined) return;
-  const { data } = table;
-  const run = state.sharded === undefined ? "a run" : "an unsharded run";
-  const notice = `Started ${run} with ${data.file}. Your previous run is kept.`;
-  const truncation = describeTruncatedTexts(truncatedCount);
-  const inputs = createPatchedRun(withTrafficFor(config, data), { dataset: data, replicaCount });
-  void notifyOnError(services, () =>
-    withVectors(services, table, async () => {
-      await startRun(services, inputs, INITIAL_PLAYHEAD_TIME, notice);
-      // This message stays until it is dismissed, because the user may have left during the embedding.
-      if (truncation !== undefined) state.notifyUntilDismissed(truncation);
-      if (findTextEmbedder(data) === undefined) return;
-      services.store.getState().showSearch();
-      services.store.getState().focusSearchField();
-    }),
-  );
-  void storeVectors(table);
 }
 
 /** Asks the present query again in the next run, so that the user sees what the other embedder finds. */
@@ -160,9 +135,11 @@ function keepQuery(services: AppServices): void {
 
 interface ImportDialogProps {
   readonly request: VectorImportRequest | undefined;
+  /** Starts a run with the import and closes the dialog. `warning` is shown once the run is open. */
+  readonly startRun: Intention<[table: LoadedTable, replicaCount: number, warning?: string]>;
 }
 
-export default function ImportDialog({ request }: ImportDialogProps) {
+export default function ImportDialog({ request, startRun }: ImportDialogProps) {
   const services = useServices();
   const close = useCloseDialog();
   const required = request?.required;
@@ -170,13 +147,15 @@ export default function ImportDialog({ request }: ImportDialogProps) {
     close();
     if (required !== undefined) resumeRun(services, required, table);
   });
-  const start = (embedded: EmbeddedFile, replicaCount: number): void => {
-    close();
+  const [isStarting, setStarting] = useState(false);
+  const start = ({ table, truncatedCount }: EmbeddedFile, replicaCount: number): void => {
+    setStarting(true);
     if (!fileImport.hasFile) keepQuery(services);
-    startImportedRun(services, embedded, replicaCount);
+    const warning = describeTruncatedTexts(truncatedCount);
+    void startRun(services, table, replicaCount, warning).then(() => setStarting(false));
   };
   const { task, parseOptions } = fileImport;
-  const phase = task === undefined ? fileImport.phase : undefined;
+  const phase = task === undefined && !isStarting ? fileImport.phase : undefined;
   return (
     <DialogFrame
       title={required === undefined ? "Import vectors or texts" : "A file is missing"}
@@ -189,6 +168,7 @@ export default function ImportDialog({ request }: ImportDialogProps) {
     >
       {phase?.kind === "choose" ? <ChooseFileStep fileImport={fileImport} phase={phase} /> : null}
       {task === undefined ? null : <ImportProgress task={task} onCancel={fileImport.cancel} />}
+      {isStarting ? <p role="status">Saving the import…</p> : null}
       {phase?.kind === "encoding" ? (
         <EncodingQuestion
           problem={phase.problem}

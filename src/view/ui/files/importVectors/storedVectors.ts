@@ -1,51 +1,36 @@
 /** Saves imported vectors in browser storage, so that they survive a reload. */
 
-import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
+import { errorMessage } from "../../../../base/formatText.ts";
+import { copyOfTable, type LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
 import { pickParseOptions } from "../../../../data/importing/parseOptions.ts";
-import { findTextEmbedder } from "../../../../model/protocol/dataset.ts";
-import { VectorStorage, type VectorTableMetadata } from "../../../storage/vectorStorage.ts";
+import { type DatasetName, findTextEmbedder, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { RequiredVectors } from "../../../store/layout/dialogs.ts";
+import { getWorkStorage } from "../../shared/browser/pageStorage.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { withVectors } from "./vectorsInUse.ts";
 
-/** Calls `work` with this browser's storage for vectors. Returns undefined without storage, or without space. */
-async function inStorage<Result>(work: (storage: VectorStorage) => Promise<Result>): Promise<Result | undefined> {
+/** A failure becomes a notice. */
+export async function storeVectors({ store }: AppServices, table: LoadedTable): Promise<void> {
   try {
-    const storage = await VectorStorage.open();
-    try {
-      return await work(storage);
-    } finally {
-      storage.close();
-    }
-  } catch {
-    // The page will ask for the file again, as docs/guides/own-embeddings.md explains.
-    return undefined;
+    await (await getWorkStorage(store)).putImport(table, Date.now());
+  } catch (error) {
+    const advice = "Keep the file, because a reload will ask for it.";
+    store.getState().notifyUntilDismissed(`${table.data.file} is not saved. ${advice} ${errorMessage(error)}`);
   }
 }
 
-/** Keeps loaded vectors in this browser's storage, if there is space. */
-export async function storeVectors(table: LoadedTable): Promise<void> {
-  await inStorage((storage) => storage.put(table, Date.now()));
-}
-
-export async function listStoredVectors(): Promise<readonly VectorTableMetadata[]> {
-  return (await inStorage((storage) => storage.list())) ?? [];
-}
-
-/** Deletes vectors from this browser's storage. A run that needs them will ask for their file. */
-export async function dropStoredVectors(digest: VectorTableMetadata["digest"]): Promise<void> {
-  await inStorage((storage) => storage.delete(digest));
-}
-
-/** Deletes the oldest stored vectors to make space for runs. Returns false when there are none left. */
-export async function dropOldestVectors(): Promise<boolean> {
-  return (await inStorage((storage) => storage.deleteOldest())) ?? false;
+export async function storeVectorsIfMissing(services: AppServices, dataset: DatasetName): Promise<void> {
+  if (!isImportedDataset(dataset)) return;
+  const imports = await (await getWorkStorage(services.store)).listImports();
+  if (!imports.some(({ digest }) => digest === dataset.digest)) await storeVectors(services, copyOfTable(dataset));
 }
 
 /** Opens a run that needs vectors. Returns false when a dialog has to ask for their file first. */
 export async function openWithVectors(services: AppServices, required: RequiredVectors): Promise<boolean> {
   const { digest } = required.data;
-  const table = digest === undefined ? undefined : await inStorage((storage) => storage.get(digest));
+  // If this browser forbids storage, the dialog asks for the file.
+  const storage = await getWorkStorage(services.store).catch(() => undefined);
+  const table = digest === undefined ? undefined : await storage?.getTable(digest);
   if (table === undefined) {
     services.store.getState().openDialog({ kind: "load", request: { required } });
     return false;

@@ -1,6 +1,7 @@
 /** The address names the view that is shown. Its history entry also has the views below, for a reload. */
 
 import { readEntryField, writeEntry } from "../../../storage/historyEntry.ts";
+import { selectDrillResult } from "../../../store/drillResult.ts";
 import { isWatchingDrillRun, listUserViews } from "../../../store/layout/layers.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getViewName, isMainViewName, type MainViewName } from "../../../store/views.ts";
@@ -23,9 +24,10 @@ export function listParamsExceptView(query: string): string[] {
     .filter((param) => param !== "" && param.split("=")[0] !== VIEW_PARAM);
 }
 
-/** A run from the drill is not saved, so its address leads to the table, whichever view shows the run. */
+/** An unchanged run from the drill is not saved, so its address leads to the table. A changed run is the user's own. */
 export function listAddressedViews(state: ViewState): readonly MainViewName[] {
-  return isWatchingDrillRun(state) ? ["drill"] : listUserViews(state);
+  if (!isWatchingDrillRun(state)) return listUserViews(state);
+  return selectDrillResult(state) === undefined ? listUserViews(state).slice(1) : ["drill"];
 }
 
 export function writeViewAddress(views: readonly MainViewName[]): void {

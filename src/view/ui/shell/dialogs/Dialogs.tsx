@@ -6,6 +6,7 @@ import LessonEditorDialog from "../../teaching/lessonEditor/LessonEditorDialog.t
 import ShardScalingDialog from "../../views/cluster/shards/ShardScalingDialog.tsx";
 import LogEditorDialog from "../../views/logs/editor/LogEditorDialog.tsx";
 import RegionsDialog from "../regions/RegionsDialog.tsx";
+import { startImportedRun } from "../share/importedRun.ts";
 import SavedRunsDialog from "../share/SavedRunsDialog.tsx";
 import ShareDialog from "../share/ShareDialog.tsx";
 import BranchDialog from "../timeline/BranchDialog.tsx";
@@ -48,7 +49,7 @@ export default function Dialogs() {
     case "runs":
       return <SavedRunsDialog />;
     case "load":
-      return <ImportDialog request={openDialog.request} />;
+      return <ImportDialog request={openDialog.request} startRun={startImportedRun} />;
     case "branches":
       return <BranchDialog />;
     case "values":

@@ -52,7 +52,7 @@ export function NoticeCard() {
     return () => clearTimeout(timer);
   }, [notice, isRead, dismiss]);
   if (notice === undefined) return null;
-  const offer = notice.action === undefined ? undefined : NOTICE_ACTIONS[notice.action];
+  const offer = notice.action === undefined ? notice.offer : NOTICE_ACTIONS[notice.action];
   return (
     <div
       className="card row gap-3 box pad-y-1 pad-x-2"

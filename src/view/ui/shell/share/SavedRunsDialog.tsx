@@ -1,8 +1,8 @@
 import { Pencil, Play, Save } from "lucide-react";
-import { type FormEvent, useCallback, useEffect, useId, useState } from "react";
+import { type FormEvent, useCallback, useEffect, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import type { StoredRunSummary } from "../../../storage/storedRun.ts";
+import { MAX_AUTOSAVES } from "../../../storage/eviction.ts";
+import type { DetailedRun, StoredImport } from "../../../storage/storedWork.ts";
 import { formatElapsed } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
@@ -15,18 +15,19 @@ import { RenameForm } from "../../shared/controls/RenameForm.tsx";
 import { useCloseDialog, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { openFile } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";
-import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
-import { StoredVectorsList } from "./StoredVectorsList.tsx";
+import { hasName, titleRun } from "./runDetails.ts";
+import { describeStorageUnavailable, getRunSaver } from "./runSaver.ts";
+import { type Change, formatSaveTime, StoredVectorsList } from "./StoredVectorsList.tsx";
 
 const MAX_NAME_LENGTH = 60;
 
-const AUTOSAVE_NOTE =
-  "The current run is saved automatically in this browser, about once a second. Nothing leaves this computer.";
+const AUTOSAVE_NOTE = `This browser saves each run that you change, and keeps the last ${MAX_AUTOSAVES}, or fewer if it runs out of space. A run with a name stays until you delete it. Nothing leaves this computer.`;
 
-/** The stored runs, undefined until they are loaded. */
+/** The stored runs, undefined until they are loaded, and the stored imports. */
 function useSavedRuns() {
   const services = useServices();
-  const [runs, setRuns] = useState<readonly StoredRunSummary[]>();
+  const [runs, setRuns] = useState<readonly DetailedRun[]>();
+  const [imports, setImports] = useState<readonly StoredImport[]>([]);
   const [problem, setProblem] = useState<string>();
   /** Why browser storage is unavailable, if it is. */
   const [refusal, setRefusal] = useState<string>();
@@ -35,6 +36,7 @@ function useSavedRuns() {
     try {
       const saver = await getRunSaver(services);
       setRuns(await saver.listOtherRuns());
+      setImports(await saver.storage.listImports());
       setComplaint(saver.saveError);
       setProblem(undefined);
       setRefusal(undefined);
@@ -43,18 +45,19 @@ function useSavedRuns() {
     }
   }, [services]);
   useEffect(() => void refresh(), [refresh]);
-  const change = async (work: (saver: RunSaver) => Promise<void>) => {
+  const change: Change = async (work) => {
     try {
-      await work(await getRunSaver(services));
+      const saver = await getRunSaver(services);
+      await work(saver);
+      // A deletion may have made space for the open run.
+      if (saver.saveError !== undefined) await saver.autosave();
       await refresh();
     } catch (error) {
       setProblem(errorMessage(error));
     }
   };
-  return { runs, problem, refusal, saveError, change };
+  return { runs, imports, problem, refusal, saveError, change };
 }
-
-type Change = ReturnType<typeof useSavedRuns>["change"];
 
 function SaveForm({ change }: { readonly change: Change }) {
   const defaultName = useViewState(({ scenario, config }) => scenario?.title ?? `Seed ${config?.seed ?? 0}`);
@@ -75,45 +78,42 @@ function SaveForm({ change }: { readonly change: Change }) {
   );
 }
 
-function describeRun({ kind, name, seed, actions, at, savedAt }: StoredRunSummary): string {
-  const dateText = new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
-  const seedText = name === `Seed ${seed}` ? "" : `seed ${seed}, `;
+function describeSave({ kind, seed, actions, at, savedAt }: DetailedRun): string {
   const verb = kind === "auto" ? "autosaved" : "saved";
-  return `${seedText}${plural(actions, "action")}, at ${formatElapsed(at)}, ${verb} ${dateText}`;
+  return `Seed ${seed}, ${plural(actions, "action")}, at ${formatElapsed(at)}, ${verb} ${formatSaveTime(savedAt)}`;
 }
 
 interface RunItemProps {
-  readonly run: StoredRunSummary;
+  readonly run: DetailedRun;
   readonly onOpen: () => void;
   readonly change: Change;
 }
 
 function RunItem({ run, onOpen, change }: RunItemProps) {
+  const title = titleRun(run);
   const [isNaming, setNaming] = useState(false);
-  const nameId = useId();
   const rename = (name: string | undefined) => {
     setNaming(false);
-    if (name !== undefined) void change((saver) => saver.runs.rename(run.id, name));
+    if (name !== undefined) void change((saver) => saver.rename(run, name));
   };
   return (
     <li className="row wrap justify-between border-below pad-y-2">
       <div className="grow-wide min-w-0">
         {isNaming ? (
-          <RenameForm name={run.name} label={`New name for ${run.name}`} className="flex items-end" onDone={rename} />
+          <RenameForm name={run.name} label={`New name for ${title}`} className="flex items-end" onDone={rename} />
         ) : (
-          <p className="strong wrap-anywhere" id={nameId}>
-            {run.name}
-          </p>
+          <p className="strong wrap-anywhere">{title}</p>
         )}
-        <p className="note">{describeRun(run)}</p>
+        {hasName(run) ? <p className="wrap-anywhere">{run.details.description}</p> : null}
+        <p className="note">{describeSave(run)}</p>
       </div>
       <div className="flex gap-1">
-        <Button aria-label={`Open ${run.name}`} onClick={onOpen}>
+        <Button aria-label={`Open ${title}`} onClick={onOpen}>
           <Play size={16} aria-hidden="true" />
           Open
         </Button>
-        <IconButton name={`Rename ${run.name}`} Icon={Pencil} size={16} onClick={() => setNaming(!isNaming)} />
-        <DeleteButton itemName={run.name} onDelete={() => void change((saver) => saver.runs.delete(run.id))} />
+        <IconButton name={`Rename ${title}`} Icon={Pencil} size={16} onClick={() => setNaming(!isNaming)} />
+        <DeleteButton itemName={title} onDelete={() => void change((saver) => saver.storage.deleteRun(run))} />
       </div>
     </li>
   );
@@ -123,25 +123,27 @@ function RunItem({ run, onOpen, change }: RunItemProps) {
 export default function SavedRunsDialog() {
   const services = useServices();
   const close = useCloseDialog();
-  const { runs, problem, refusal, saveError, change } = useSavedRuns();
-  const last = runs?.find(({ kind }) => kind === "auto");
-  const openRun = (run: StoredRunSummary) => {
+  const { runs, imports, problem, refusal, saveError, change } = useSavedRuns();
+  const [last] = runs ?? [];
+  const openRun = (run: DetailedRun) => {
     close();
-    void notifyOnError(services, async () => {
-      const saver = await getRunSaver(services);
-      await openSavedRun(services, saver, run, true);
-    });
+    void openSavedRun(services, run, true);
   };
   return (
     <DialogFrame title="Save or open" description={refusal ?? saveError ?? AUTOSAVE_NOTE} wide>
       {last === undefined ? null : (
-        <Button kind="main" onClick={() => openRun(last)}>
+        <Button kind="main" className="self-start" onClick={() => openRun(last)}>
           <Play size={16} aria-hidden="true" />
-          Continue the last run: {last.name}, at {formatElapsed(last.at)}
+          Continue the last run
         </Button>
       )}
       {refusal === undefined ? <SaveForm change={change} /> : null}
       {problem === undefined ? null : <FieldError>{problem}</FieldError>}
+      {(problem ?? refusal ?? saveError) === undefined ? null : (
+        <Button className="self-start" onClick={() => services.store.getState().openDialog({ kind: "share" })}>
+          Keep this run as a file…
+        </Button>
+      )}
       {runs?.length === 0 ? <p className="note">No other runs yet.</p> : null}
       {runs === undefined || runs.length === 0 ? null : (
         <ul className="overflow-auto border-above" aria-label="Saved runs">
@@ -150,7 +152,7 @@ export default function SavedRunsDialog() {
           ))}
         </ul>
       )}
-      <StoredVectorsList />
+      <StoredVectorsList imports={imports} change={change} />
       <FileButton
         label="Open a file…"
         onFile={(file) => {

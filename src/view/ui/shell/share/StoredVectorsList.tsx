@@ -1,50 +1,79 @@
-import { useEffect, useState } from "react";
+import { Play } from "lucide-react";
+import { useState } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import type { VectorTableMetadata } from "../../../storage/vectorStorage.ts";
+import { MAX_REPLICAS_WITHOUT_WARNING, needsMuchMemory } from "../../../../data/datasets/memoryEstimate.ts";
+import { MAX_UNUSED_IMPORTS } from "../../../storage/eviction.ts";
+import type { StoredImport } from "../../../storage/storedWork.ts";
 import { formatCount } from "../../../store/format.ts";
-import { dropStoredVectors, listStoredVectors } from "../../files/importVectors/storedVectors.ts";
+import { ariaButtonProps } from "../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../shared/controls/Button.tsx";
 import { DeleteButton } from "../../shared/controls/DeleteButton.tsx";
 import { Section } from "../../shared/controls/Section.tsx";
+import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
+import { startImportedRun } from "./importedRun.ts";
+import type { RunSaver } from "./runSaver.ts";
 
-interface VectorsItemProps {
-  readonly vectors: VectorTableMetadata;
-  readonly onDelete: () => void;
+/** Does something with the stored work, and then shows the result or the error in the dialog. */
+export type Change = (work: (saver: RunSaver) => Promise<void>) => Promise<void>;
+
+export function formatSaveTime(savedAt: number): string {
+  return new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
 }
 
-function VectorsItem({ vectors, onDelete }: VectorsItemProps) {
-  const { file, rows, dimension, savedAt } = vectors;
-  const dateText = new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
+function ImportItem({ stored, change }: { readonly stored: StoredImport; readonly change: Change }) {
+  const services = useServices();
+  const { digest, file, rows, dimension, savedAt } = stored;
+  const currentCount = useViewState(({ config }) => config?.cluster.replicaCount ?? MAX_REPLICAS_WITHOUT_WARNING);
+  const [isStarting, setStarting] = useState(false);
+  const startRun = async ({ storage }: RunSaver): Promise<void> => {
+    const table = await storage.getTable(digest);
+    if (table === undefined) throw new Error(`${file} is no longer stored.`);
+    const replicaCount = needsMuchMemory(rows, dimension, currentCount) ? MAX_REPLICAS_WITHOUT_WARNING : currentCount;
+    await startImportedRun(services, table, replicaCount);
+  };
+  const start = (): void => {
+    setStarting(true);
+    void change(startRun).then(() => setStarting(false));
+  };
   return (
     <li className="row wrap justify-between border-below pad-y-2">
       <div className="grow-wide min-w-0">
         <p className="strong wrap-anywhere">{file}</p>
         <p className="note">
-          {plural(rows, "row")}, {formatCount(dimension)} dimensions, saved {dateText}
+          {plural(rows, "row")}, {formatCount(dimension)} dimensions, saved {formatSaveTime(savedAt)}
         </p>
       </div>
-      <DeleteButton itemName={`the vectors from ${file}`} onDelete={onDelete} />
+      <div className="flex gap-1">
+        <Button aria-label={`New run with ${file}`} {...ariaButtonProps(!isStarting, start)}>
+          <Play size={16} aria-hidden="true" />
+          New run
+        </Button>
+        <DeleteButton
+          itemName={`the vectors from ${file}`}
+          onDelete={() => void change(({ storage }) => storage.deleteImport(digest))}
+        />
+      </div>
     </li>
   );
 }
 
-/** Lists the imported vector files saved in this browser, with buttons to delete them. */
-export function StoredVectorsList() {
-  const [tables, setTables] = useState<readonly VectorTableMetadata[]>([]);
-  const refresh = () => void listStoredVectors().then(setTables);
-  useEffect(refresh, []);
-  if (tables.length === 0) return null;
+interface StoredVectorsListProps {
+  readonly imports: readonly StoredImport[];
+  readonly change: Change;
+}
+
+/** Lists the imports that this browser has stored, to start a run with one or to delete it. */
+export function StoredVectorsList({ imports, change }: StoredVectorsListProps) {
+  if (imports.length === 0) return null;
   return (
     <Section title="Imported vectors">
       <p className="note">
-        These are stored in this browser. If you delete them, runs that use them will ask for the file again.
+        Each stays while a saved run or lesson uses it, and so do the last {MAX_UNUSED_IMPORTS} others if there is
+        space. If you delete one, its runs will ask for the file again.
       </p>
       <ul className="border-above" aria-label="Imported vectors">
-        {tables.map((vectors) => (
-          <VectorsItem
-            key={vectors.digest}
-            vectors={vectors}
-            onDelete={() => void dropStoredVectors(vectors.digest).then(refresh)}
-          />
+        {imports.map((stored) => (
+          <ImportItem key={stored.digest} stored={stored} change={change} />
         ))}
       </ul>
     </Section>

@@ -12,8 +12,8 @@ import { intention } from "../../../controllers/intentions/intention.ts";
 import { showInitialView } from "../../../controllers/lessons/initialView.ts";
 import { playLesson, resumeOpenLesson } from "../../../controllers/lessons/lessonPlayback.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { RunStorage } from "../../../storage/runStorage.ts";
 import { getHistoryAutosaveId, getPreviousAutosaveId } from "../../../storage/tabId.ts";
+import { WorkStorage } from "../../../storage/workStorage.ts";
 import type { LoadedLesson } from "../../../store/lessons/lessonState.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import type { SavedRun } from "../../../store/timeline/undoState.ts";
@@ -27,12 +27,13 @@ import { deserializeLesson } from "../../teaching/lessons/lessonSerialization.ts
 import { resumePresenting } from "../../teaching/presenter/presentationLifecycle.ts";
 import { loadInterruptedLecture } from "../../teaching/presenter/savedLecture.ts";
 import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLink.ts";
-import { describeSharedRun, notifyAboutRestoredRun } from "./historyNotice.ts";
+import { notifyAboutRestoredRun } from "./historyNotice.ts";
 import { installFileDrop } from "./openFile.ts";
 import { openSavedRun } from "./openSavedRun.ts";
 import { parseLink } from "./parseLink.ts";
 import { isDrillLink, openDrillLink, openWithRequestedView } from "./requestedView.ts";
-import { openRunContent } from "./runContent.ts";
+import { openRunContent, openSharedRun } from "./runContent.ts";
+import { titleRun } from "./runDetails.ts";
 import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
 import { openFromUrlQuery, parseUrlQuery, type RequestedRun, resolveRequestedRun } from "./urlQuery.ts";
 import "./dropping.css";
@@ -63,26 +64,20 @@ const openLink = intention(async (turn, fragment: string, isNew: boolean): Promi
     await playLesson(turn, scenario);
     return true;
   }
-  const opened = await openRunContent(turn, link.content, isNew);
-  if (!opened?.isOpen) return false;
-  const notice = describeSharedRun(link.content, opened.history);
-  if (notice !== undefined) turn.store.getState().notifyInFull(notice, isNew ? "undo" : undefined);
-  return true;
+  return (await openSharedRun(turn, link.content, isNew)) === true;
 });
 
 async function resumeAutosave(services: AppServices, former: string, address: PageLocation): Promise<void> {
   const fragment = getFragment(address);
   const saver = await getRunSaver(services, true).catch(() => undefined);
   try {
-    const run = await saver?.runs.get(former);
-    if (saver !== undefined && run !== undefined) await openSavedRun(services, saver, run, false);
+    const run = await saver?.storage.getRun(former);
+    if (run !== undefined) await openSavedRun(services, run, false);
     // The page was loaded again before the run of its link or query was saved.
     else if (fragment !== "") await openLink(services, fragment, false);
     else await openFromUrlQuery(services, address.search);
   } catch (error) {
     services.store.getState().notify(`Your previous run could not be restored: ${errorMessage(error)}`);
-    // The run that stays open must not overwrite the previous autosave.
-    await saver?.renew();
   }
 }
 
@@ -108,13 +103,14 @@ export type InitialRun =
 async function loadAutosave(): Promise<RunContent | undefined> {
   const former = getPreviousAutosaveId();
   if (former === undefined) return undefined;
-  const runs = await RunStorage.open();
+  // There is no page for notices yet. If opening has to wait, the page tries again later and says so.
+  const storage = await WorkStorage.open(console.warn);
   try {
-    const stored = await runs.get(former);
+    const stored = await storage.getRun(former);
     const link = stored === undefined ? undefined : parseRunDocument(stored.text);
     return link?.ok === true ? link.content : undefined;
   } finally {
-    runs.close();
+    storage.close();
   }
 }
 
@@ -158,14 +154,10 @@ const goOnWith = intention(async (turn, first: InitialRun): Promise<boolean> => 
     return true;
   }
   if (first.kind !== "query") {
+    if (first.kind === "link") return (await openSharedRun(turn, first.content, false)) === true;
     const opened = await openRunContent(turn, first.content, false);
-    if (!opened?.isOpen) return false;
-    const { history } = opened;
-    const isNews = first.kind === "link" && !(isEmbedded(location.search) && history === "same");
-    const linkNotice = isNews ? describeSharedRun(first.content, history) : undefined;
-    if (linkNotice !== undefined) store.getState().notify(linkNotice);
-    if (first.kind === "former") notifyAboutRestoredRun(turn, first.content, history);
-    return true;
+    if (opened?.isOpen) notifyAboutRestoredRun(turn, first.content, opened.history);
+    return opened?.isOpen === true;
   }
   const { run, notice, warning } = first.request;
   const initialView = run.scenario?.initialView;
@@ -190,14 +182,10 @@ const openFallback = intention(async ({ run }, fallback: SavedRun) => {
 /** Opens `fallback` instead if opening fails or is cancelled. */
 export async function openInitialRun(services: AppServices, first: InitialRun, fallback: SavedRun): Promise<void> {
   restoreFollowedLecture(services);
-  const saver = isEmbedded(location.search)
-    ? undefined
-    : getRunSaver(services, first.kind === "former").catch(() => undefined);
+  if (!isEmbedded(location.search)) void getRunSaver(services, first.kind === "former").catch(() => undefined);
   const open = () => goOnWith(services, first);
   await openWithRequestedView(services, async () => {
-    if ((await openAndTrackLink(services.store, open)) === true) return;
-    if (first.kind === "former") await (await saver)?.renew();
-    await openFallback(services, fallback);
+    if ((await openAndTrackLink(services.store, open)) !== true) await openFallback(services, fallback);
   });
 }
 
@@ -220,16 +208,13 @@ async function openFromSource(services: AppServices, address: PageLocation, kind
 
 /** Opens a link pasted into the address bar. The previous run stays with the previous history entry. */
 const followLink = intention(async (turn, saver: RunSaver | undefined): Promise<void> => {
-  const open = async () => {
-    const fragment = getFragment(location);
-    if (!fragment.startsWith(LINK_PREFIX) || isLinkOpened()) return;
-    await openAndTrackLink(turn.store, async () => {
-      await saver?.renew();
-      await openLink(turn, fragment, true);
-    });
-  };
   await saver?.autosave();
-  await (saver === undefined ? open() : saver.withAutosavePaused(open));
+  const fragment = getFragment(location);
+  if (!fragment.startsWith(LINK_PREFIX) || isLinkOpened()) return;
+  await openAndTrackLink(turn.store, async () => {
+    await saver?.renew();
+    await openLink(turn, fragment, true);
+  });
 });
 
 /** Opens the run that belongs to the current history entry, after Back or Forward. The last navigation wins. */
@@ -238,18 +223,25 @@ const returnToEntry = intention(async (turn, saver: RunSaver): Promise<void> => 
   await saver.autosave();
   const id = getHistoryAutosaveId();
   if (id === undefined || id === saver.tab) return;
-  const run = await saver.runs.get(id);
+  const run = await saver.storage.getRun(id);
   if (run === undefined) throw new Error("That page’s run is no longer saved.");
-  await saver.withAutosavePaused(async () => {
-    // The browser may be at another entry by now, which the next call handles.
-    if (getHistoryAutosaveId() !== id) return;
-    saver.continueAutosave(id);
-    await openSavedRun(turn, saver, run, false);
-  });
+  // The browser may be at another entry by now, which the next call handles.
+  if (getHistoryAutosaveId() !== id) return;
+  await saver.continueAutosave(id);
+  await openSavedRun(turn, run, false);
 });
 
+/** Offers the run that was saved last, unless the user has already begun or the page has something else to say. */
+async function offerLastRun(services: AppServices, saver: RunSaver): Promise<void> {
+  const [last] = await saver.listOtherRuns();
+  const { undoRuns, notice, notifyWithOffer } = services.store.getState();
+  if (last === undefined || undoRuns.length > 0 || notice !== undefined) return;
+  const perform = (): Promise<void> => openSavedRun(services, last, true);
+  notifyWithOffer(`Last run: ${titleRun(last)}`, { name: "Continue it", perform });
+}
+
 /** Starts autosaving, and handles pasted links, history navigation and dropped files. Does nothing in an iframe. */
-export async function startAutosaveAndNavigation(services: AppServices): Promise<void> {
+export async function startAutosaveAndNavigation(services: AppServices, isNewTab = false): Promise<void> {
   if (isEmbedded(location.search)) return;
   installFileDrop(services);
   const saver = await getRunSaver(services).catch((error: unknown) => {
@@ -270,4 +262,5 @@ export async function startAutosaveAndNavigation(services: AppServices): Promise
   });
   if (saver === undefined) return;
   saver.start();
+  if (isNewTab) await notifyOnError(services, () => offerLastRun(services, saver));
 }

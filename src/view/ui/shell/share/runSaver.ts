@@ -1,38 +1,42 @@
 /**
- * Autosaves the open run about once a second, and saves named runs. A run is never written under another run's autosave
- * id, even while one is replacing the other.
+ * Autosaves the open run after each action and about once a second, and saves named runs. An autosave overwrites only
+ * an earlier state of the same run. If another run has been opened, the former run stays as an autosave of its own.
  */
 
+import { deepEqual } from "../../../../base/equality.ts";
 import { errorMessage } from "../../../../base/formatText.ts";
+import type { HashText } from "../../../../base/hash.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
-import { parseRunDocument, serializeRunDocument } from "../../../../data/link/runDocument.ts";
-import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
-import type { RequiredDataset } from "../../../../model/protocol/dataset.ts";
+import { serializeRunDocument } from "../../../../data/link/runDocument.ts";
+import type { DatasetName } from "../../../../model/protocol/dataset.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
+import { selectDistinctRuns } from "../../../storage/eviction.ts";
 import { requestPersistentStorage } from "../../../storage/persistence.ts";
-import { RunStorage } from "../../../storage/runStorage.ts";
-import type { StoredRun, StoredRunKind, StoredRunSummary } from "../../../storage/storedRun.ts";
+import type { DetailedRun, StoredRun } from "../../../storage/storedWork.ts";
 import {
   claimTabId,
   createRandomId,
   createTabIdStorage,
   storeTabId,
   type TabPlatform,
+  tryLockId,
 } from "../../../storage/tabId.ts";
-import { dropStoredTrials } from "../../../storage/trialDatabase.ts";
+import type { WorkStorage } from "../../../storage/workStorage.ts";
+import { selectDrillResult } from "../../../store/drillResult.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
+import type { LoadedScenario } from "../../../store/lessons/lessonState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { dropOldestVectors } from "../../files/importVectors/storedVectors.ts";
+import { storeVectorsIfMissing } from "../../files/importVectors/storedVectors.ts";
+import { getWorkStorage } from "../../shared/browser/pageStorage.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { attachLessonProgress } from "../../teaching/lessons/savedProgress.ts";
 import { captureOpenRun } from "./runContent.ts";
+import { deriveRunDetails, withDetails } from "./runDetails.ts";
 
 export const AUTOSAVE_INTERVAL_MS = 900;
 
-function getAutosaveName({ store }: AppServices): string {
-  const { scenario, config } = store.getState();
-  return scenario?.title ?? `Seed ${config?.seed ?? 0}`;
-}
+/** The wait after an action that has only moved the playhead, so that a drag is not saved at every step. */
+export const PLAYHEAD_SAVE_DELAY_MS = 50;
 
 export function describeStorageUnavailable(error: unknown): string {
   return `This browser cannot save runs, so reloading will start over. Use Share to keep yours as a link or file. (${errorMessage(error)})`;
@@ -44,7 +48,7 @@ export interface RunSaverPlatform extends TabPlatform {
 }
 
 /** The browser APIs that saving depends on. Tests supply their own. */
-export function createBrowserPlatform(): RunSaverPlatform {
+function createBrowserPlatform(): RunSaverPlatform {
   return {
     requestPersistence: requestPersistentStorage,
     storage: createTabIdStorage(),
@@ -53,55 +57,75 @@ export function createBrowserPlatform(): RunSaverPlatform {
   };
 }
 
-/** Thrown when a saved run needs a vector file that has not been imported. */
-export class MissingVectorsError extends Error {
-  override readonly name = "MissingVectorsError";
-  readonly requiredDataset: RequiredDataset;
-
-  constructor(message: string, requiredDataset: RequiredDataset) {
-    super(message);
-    this.requiredDataset = requiredDataset;
-  }
+/** True if the user has neither changed nor replaced the run between the two states. */
+function hasSameWork(a: ViewState, b: ViewState | undefined): boolean {
+  return a.undoRuns === b?.undoRuns && a.branches === b.branches && a.currentBranch === b.currentBranch;
 }
 
-interface LastWritten {
-  readonly config: string;
-  readonly isModified: boolean;
-  /** The run, unless it is a lesson. */
-  readonly run: StoredRun | undefined;
+/**
+ * A run that is rewound to a violation is not at the user's position, and a lesson that is loading has no progress yet.
+ * A reload returns from an unchanged run of the drill to its table, where the user's own run must still be behind it.
+ */
+function isSavable(state: ViewState): boolean {
+  return state.shownViolation === undefined && !isLessonLoading(state) && selectDrillResult(state) === undefined;
 }
 
-/** Backs up the run that a lesson replaces. There is only one such backup. */
-function createPreLessonBackup(run: StoredRun): StoredRun {
-  return { ...run, id: "before-lessons", kind: "named", name: `${run.name}, before the lessons` };
+/** The ids of a run's branches, the open one first. Every run that the page opens gets new ids. */
+function listBranchIds({ currentBranch, branches }: ViewState): readonly number[] {
+  return [currentBranch, ...branches].map(({ id }) => id);
+}
+
+function toAutosave(id: string, content: RunContent, scenario?: LoadedScenario): DetailedRun {
+  const { config, commands } = content.inputs;
+  return {
+    id,
+    kind: "auto",
+    name: scenario?.title ?? `Seed ${config.seed}`,
+    savedAt: Date.now(),
+    seed: config.seed,
+    at: content.moment.at,
+    actions: commands.length,
+    text: serializeRunDocument(content),
+    details: deriveRunDetails(content, scenario?.isChanged ? undefined : scenario?.inputs),
+  };
+}
+
+/** The last autosave that a tab has written. */
+interface WrittenAutosave {
+  readonly id: string;
+  /** Undefined if the next autosave must be written even if it is equal. */
+  readonly text: string | undefined;
+  readonly digest: HashText;
+  /** The id of its open branch. Undefined for a run that was not open yet. */
+  readonly branchId: number | undefined;
 }
 
 /** Manages this browser's saved runs and this tab's autosave. */
 export class RunSaver {
-  readonly runs: RunStorage;
+  readonly storage: WorkStorage;
   readonly #services: AppServices;
   readonly #platform: RunSaverPlatform;
   /** Id of the autosave to which this tab writes the open run. */
   #tab: string;
-  /** The last written text, so that a paused run is written only once. */
-  #lastText = "";
-  #last: LastWritten | undefined;
+  #written: WrittenAutosave | undefined;
   /** The frame and the view state at the start of the last autosave. */
-  #savedFrom: { readonly frame: Frame; readonly state: ViewState } | undefined;
-  /** The reason why the open run cannot be saved. */
-  #saveError: string | undefined;
-  /** The autosave in progress, if any. */
-  #pendingWrite: Promise<void> | undefined;
-  /** Number of runs that are being opened. Meanwhile the open run may not match the id of its autosave. */
-  #openings = 0;
+  #captured: { readonly frame: Frame; readonly state: ViewState } | undefined;
+  /** The view state of the last autosave that succeeded. */
+  #savedState: ViewState | undefined;
+  /** The dataset of the last autosave, whose vectors have been stored. */
+  #dataset: DatasetName | undefined;
+  /** Why the open run cannot be saved, and the work that the user has been warned about. */
+  #failure: { readonly message: string; readonly digest: HashText | undefined } | undefined;
+  /** Resolves when all autosaves so far have been written, in the order of their capture. */
+  #writes = Promise.resolve();
   #hasRequestedPersistence = false;
   readonly #lifetime = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  private constructor(services: AppServices, platform: RunSaverPlatform, runs: RunStorage, tab: string) {
+  private constructor(services: AppServices, platform: RunSaverPlatform, storage: WorkStorage, tab: string) {
     this.#services = services;
     this.#platform = platform;
-    this.runs = runs;
+    this.storage = storage;
     this.#tab = tab;
   }
 
@@ -111,8 +135,8 @@ export class RunSaver {
     shouldResume: boolean,
     platform = createBrowserPlatform(),
   ): Promise<RunSaver> {
-    const runs = await RunStorage.open(undefined, async () => (await dropStoredTrials()) || dropOldestVectors());
-    return new RunSaver(services, platform, runs, await claimTabId(platform, shouldResume));
+    const storage = await getWorkStorage(services.store);
+    return new RunSaver(services, platform, storage, await claimTabId(platform, shouldResume));
   }
 
   get tab(): string {
@@ -120,41 +144,57 @@ export class RunSaver {
   }
 
   get saveError(): string | undefined {
-    return this.#saveError;
+    return this.#failure?.message;
   }
 
-  /** Switches to a new autosave id, leaving the current autosave untouched. */
+  /** Switches to a new autosave id, leaving the current autosave untouched. Call this only in an intention. */
   async renew(): Promise<void> {
     this.#tab = await claimTabId(this.#platform, false);
-    this.#lastText = "";
-    this.#last = undefined;
   }
 
-  /** Continues the autosave `id`, which this tab had before. */
-  continueAutosave(id: string): void {
+  /** Continues the autosave `id`, which this tab had before. Call this only in an intention. */
+  async continueAutosave(id: string): Promise<void> {
     this.#tab = id;
     storeTabId(this.#platform.storage, id);
-    this.#lastText = "";
-    this.#last = undefined;
+    await tryLockId(id, this.#platform.locks);
   }
 
   /** Starts autosaves, which continue until {@link stop}. */
   start(): void {
     const { signal } = this.#lifetime;
-    const saveIfStale = async () => {
-      if (!this.#isUpToDate()) await this.autosave();
-      if (!signal.aborted) this.#timer = setTimeout(() => void saveIfStale(), AUTOSAVE_INTERVAL_MS);
+    const { intentions, store } = this.#services;
+    intentions.afterEach(async () => {
+      if (signal.aborted) return;
+      if (hasSameWork(store.getState(), this.#captured?.state)) this.#schedule(PLAYHEAD_SAVE_DELAY_MS);
+      // The next action may replace the run, so it waits for the capture, but not for the write.
+      else await this.#capture();
+    });
+    // Another tab may have deleted this autosave, so it is written even if nothing has changed.
+    const rewrite = (): void => {
+      this.#written &&= { ...this.#written, text: undefined };
+      if (!intentions.isBusy) void this.autosave();
     };
-    document.addEventListener("visibilitychange", () => void this.autosave(), { signal });
-    void saveIfStale();
+    document.addEventListener("visibilitychange", rewrite, { signal });
+    const warnIfUnsaved = (event: Event): void => {
+      const state = store.getState();
+      if (state.undoRuns.length > 0 && isSavable(state) && !hasSameWork(state, this.#savedState))
+        event.preventDefault();
+    };
+    addEventListener("beforeunload", warnIfUnsaved, { signal });
+    this.#schedule(PLAYHEAD_SAVE_DELAY_MS);
   }
 
-  /** True if nothing has changed since the last autosave, so that an idle page need not ask the session again. */
-  #isUpToDate(): boolean {
-    const { frames, store } = this.#services;
-    const savedSource = this.#savedFrom;
-    if (savedSource === undefined || this.#lastText === "" || this.#saveError !== undefined) return false;
-    return savedSource.frame === frames.latest && savedSource.state === store.getState();
+  #schedule(delayMs: number): void {
+    const saveIfStale = async (): Promise<void> => {
+      const { frames, store, intentions } = this.#services;
+      // An idle page need not ask the session again.
+      const isStale = this.#captured?.frame !== frames.latest || this.#captured?.state !== store.getState();
+      const timer = this.#timer;
+      if (isStale && !intentions.isBusy) await this.autosave();
+      if (timer === this.#timer && !this.#lifetime.signal.aborted) this.#schedule(AUTOSAVE_INTERVAL_MS);
+    };
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void saveIfStale(), delayMs);
   }
 
   /** Stops autosaving permanently. Only tests need this, because their worker goes on to run other files. */
@@ -163,50 +203,40 @@ export class RunSaver {
     clearTimeout(this.#timer);
   }
 
-  /** Writes the open run if it has changed, but not while a run is being computed or replaced. */
+  /** Writes the open run if it has changed. A failure becomes a notice. */
   async autosave(): Promise<void> {
-    // An unfinished autosave may be older than the state to save.
-    while (this.#pendingWrite !== undefined) await this.#pendingWrite;
+    await this.#capture();
+    await this.#writes;
+  }
+
+  /** Saves a new run before it opens, so that a reload has it even while it is being computed. */
+  async saveNextRun(content: RunContent): Promise<void> {
+    const run = toAutosave(this.#tab, content);
+    this.#enqueue(run, () => this.#write(run, []));
+    await this.#writes;
+  }
+
+  /** Reads the open run, and queues its write. */
+  async #capture(): Promise<void> {
     const { frames, store } = this.#services;
-    if (this.#openings > 0 || frames.latest === undefined || frames.latest.loadProgress !== undefined) return;
-    // Do not save while the run is rewound to a violation, because that is not the user's real position.
-    if (store.getState().shownViolation !== undefined) return;
-    this.#savedFrom = { frame: frames.latest, state: store.getState() };
-    this.#pendingWrite = this.#save();
-    await this.#pendingWrite;
-  }
-
-  /** Suspends autosaves while `open` switches the run and its id, so that neither run overwrites the other. */
-  async withAutosavePaused<Result>(open: () => Promise<Result>): Promise<Result> {
-    this.#openings += 1;
+    const [frame, state, id] = [frames.latest, store.getState(), this.#tab];
+    if (frame === undefined || frame.loadProgress !== undefined || !isSavable(state)) return;
+    this.#captured = { frame, state };
     try {
-      await this.#pendingWrite;
-      return await open();
-    } finally {
-      this.#openings -= 1;
-    }
-  }
-
-  async #save(): Promise<void> {
-    const { store } = this.#services;
-    try {
-      const content = await this.#content();
-      // A reload returns from a run of the drill to its table, and the user's own run must still be behind it.
-      const isDrillRun = store.getState().scenario?.drillResult !== undefined;
-      // A lesson that is loading has no progress yet, so its run would reopen without the lesson.
-      if (!isDrillRun && !isLessonLoading(store.getState())) await this.#write(content);
-      this.#saveError = undefined;
+      const content = await this.#readOpenRun();
+      const run = toAutosave(id, content, state.scenario);
+      this.#enqueue(run, async () => {
+        await this.#write(run, listBranchIds(state));
+        this.#savedState = state;
+        await this.#storeDataset(content.inputs.config.workload.dataset);
+      });
     } catch (error) {
-      const complaint = `This run is not being saved: ${errorMessage(error)}`;
-      if (this.#saveError === undefined) store.getState().notify(complaint);
-      this.#saveError = complaint;
-    } finally {
-      this.#pendingWrite = undefined;
+      this.#reportFailure(error, undefined);
     }
   }
 
   /** Captures the run with its lesson progress or, outside a lesson, the furthest time it has reached. */
-  async #content(): Promise<RunContent> {
+  async #readOpenRun(): Promise<RunContent> {
     const { store, frames } = this.#services;
     const content = attachLessonProgress(await captureOpenRun(this.#services), store.getState());
     const furthestAt = frames.realFrame?.extent.end ?? content.moment.at;
@@ -215,71 +245,74 @@ export class RunSaver {
       : { ...content, furthestAt };
   }
 
-  async #write(content: RunContent): Promise<void> {
-    const config = inputsDigest({ config: content.inputs.config, commands: [] });
-    // If the user changed the previous run, keep its autosave and give the new run another id.
-    const isLesson = this.#services.store.getState().scenario !== undefined;
-    if (this.#last?.isModified === true && this.#last.config !== config) await this.renew();
-    else if (isLesson && this.#last?.run !== undefined) await this.runs.put(createPreLessonBackup(this.#last.run));
-    const run = this.#toStoredRun(this.#tab, "auto", getAutosaveName(this.#services), content);
-    if (run.text === this.#lastText) return;
-    await this.runs.put(run);
-    this.#lastText = run.text;
-    this.#last = {
-      config,
-      isModified: run.actions > 0 || content.branches.length > 0,
-      run: isLesson ? undefined : run,
-    };
+  #enqueue({ details }: DetailedRun, write: () => Promise<void>): void {
+    this.#writes = this.#writes
+      .then(write)
+      .catch((error: unknown) => this.#reportFailure(error, details.isOwn ? details.digest : undefined));
   }
 
-  #toStoredRun(id: string, kind: StoredRunKind, name: string, content: RunContent): StoredRun {
-    const { inputs, moment } = content;
-    return {
-      id,
-      kind,
-      name,
-      savedAt: Date.now(),
-      seed: inputs.config.seed,
-      at: moment.at,
-      actions: inputs.commands.length,
-      text: serializeRunDocument(content),
-    };
+  async #write(run: DetailedRun, branchIds: readonly number[]): Promise<void> {
+    const { id, text, details } = run;
+    const last = this.#written?.id === id ? this.#written : undefined;
+    const isContinued = branchIds.some((branchId) => branchId === last?.branchId);
+    if (last?.text !== text) await this.storage.putAutosave(run, isContinued ? last?.digest : undefined);
+    this.#written = { id, text, digest: details.digest, branchId: branchIds[0] };
+    this.#failure = undefined;
+  }
+
+  /** Undo can bring back a run whose import has been evicted or deleted. */
+  async #storeDataset(dataset: DatasetName): Promise<void> {
+    if (deepEqual(dataset, this.#dataset)) return;
+    this.#dataset = dataset;
+    await storeVectorsIfMissing(this.#services, dataset);
+  }
+
+  /** Warns once, and again after each action whose result is not saved. */
+  #reportFailure(error: unknown, digest: HashText | undefined): void {
+    const message = `This run is not being saved. ${errorMessage(error)}`;
+    const { notifyWithOffer, openDialog } = this.#services.store.getState();
+    if (this.#failure === undefined || (digest !== undefined && digest !== this.#failure.digest))
+      notifyWithOffer(message, { name: "Keep it as a file…", perform: () => openDialog({ kind: "share" }) });
+    this.#failure = { message, digest };
   }
 
   /** Saves the open run under a name. The first time, this also asks the browser not to delete saved runs. */
   async saveAs(name: string): Promise<void> {
-    await this.runs.put(this.#toStoredRun(createRandomId(), "named", name, await this.#content()));
+    const { store } = this.#services;
+    const run = toAutosave(createRandomId(), await this.#readOpenRun(), store.getState().scenario);
+    await this.storage.putNamedRun({ ...run, kind: "named", name });
     if (this.#hasRequestedPersistence) return;
     this.#hasRequestedPersistence = true;
     if (await this.#platform.requestPersistence()) return;
-    const { notify } = this.#services.store.getState();
+    const { notify } = store.getState();
     notify(`Saved “${name}”. The browser may delete it to free up space, so use Share to keep it as a file.`);
   }
 
-  /** Lists the saved runs, except the open run and autosaves without any commands. */
-  async listOtherRuns(): Promise<readonly StoredRunSummary[]> {
-    const runs = await this.runs.list();
-    return runs.filter(({ id, kind, actions }) => id !== this.#tab && (kind === "named" || actions > 0));
+  /** An autosave that gets a name becomes a named run, which is never evicted. */
+  async rename(run: StoredRun, name: string): Promise<void> {
+    await this.storage.putNamedRun({ ...run, id: createRandomId(), kind: "named", name }, run.id);
   }
 
-  /** Loads a saved run. Throws a {@link MissingVectorsError} if its vectors are missing. */
-  async load(id: string): Promise<RunContent> {
-    const run = await this.runs.get(id);
-    if (run === undefined) throw new Error("That run is no longer saved.");
-    const parsed = parseRunDocument(run.text);
-    if (parsed.ok) return parsed.content;
-    if (parsed.missingDataset !== undefined) throw new MissingVectorsError(parsed.problem, parsed.missingDataset);
-    throw new Error(`That run cannot be opened. ${parsed.problem}`);
+  /** Lists the named runs, and the autosaves with other work than the open run's. The newest comes first. */
+  async listOtherRuns(): Promise<readonly DetailedRun[]> {
+    await this.#writes;
+    const runs = (await this.storage.listRuns()).map(withDetails);
+    const openDigest = runs.find(({ id }) => id === this.#tab)?.details.digest;
+    return selectDistinctRuns(runs).filter(({ kind, details }) => kind === "named" || details.digest !== openDigest);
   }
 }
 
 const savers = new WeakMap<AppServices["store"], Promise<RunSaver>>();
 
 /** Returns the page's single `RunSaver`, creating it on the first call. */
-export function getRunSaver(services: AppServices, shouldResume = true): Promise<RunSaver> {
+export function getRunSaver(
+  services: AppServices,
+  shouldResume = true,
+  platform?: RunSaverPlatform,
+): Promise<RunSaver> {
   let saver = savers.get(services.store);
   if (saver === undefined) {
-    saver = RunSaver.open(services, shouldResume);
+    saver = RunSaver.open(services, shouldResume, platform);
     savers.set(services.store, saver);
     // Do not cache a failure, because the user may allow storage later.
     saver.catch(() => savers.delete(services.store));

@@ -1,7 +1,6 @@
 import "./editor.css";
 import { Download, Link, Play } from "lucide-react";
 import { useCallback, useEffect, useRef, useState } from "react";
-import { MAX_LINK_LENGTH } from "../../../../data/link/fragment.ts";
 import { linkFragment } from "../../../../data/link/link.ts";
 import type { LessonMetadata } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
@@ -9,6 +8,7 @@ import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import type { StoredLesson } from "../../../storage/lessonStorage.ts";
 import { markUnfinishedLesson } from "../../../storage/unfinishedLesson.ts";
 import { type LessonDraft, listMissingTexts, withScene } from "../../../store/lessons/lessonDraft.ts";
+import { whyLinkIsRefused } from "../../files/scenarios/linkRefusal.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { download } from "../../shared/controls/download.ts";
@@ -92,9 +92,10 @@ function intoView(element: HTMLElement | null): void {
 }
 
 function ExportButtons({ lesson }: Pick<LessonProps, "lesson">) {
-  const [link, setLink] = useState<{ readonly lesson: LessonDraft; readonly address: string }>();
+  const [linkedLesson, setLinkedLesson] = useState<LessonDraft>();
   // Hide the link once an edit has made it out of date.
-  const address = link?.lesson === lesson ? link.address : undefined;
+  const fragment = linkedLesson === lesson ? linkFragment(draftToRunContent(lesson)) : undefined;
+  const refusal = fragment && whyLinkIsRefused(`#${fragment}`, "This lesson");
   return (
     <>
       <div className="gap-3 row wrap">
@@ -106,19 +107,16 @@ function ExportButtons({ lesson }: Pick<LessonProps, "lesson">) {
           <Download size={16} aria-hidden="true" />
           File
         </Button>
-        <Button
-          aria-expanded={address !== undefined}
-          onClick={() => setLink({ lesson, address: buildShareUrl(linkFragment(draftToRunContent(lesson))) })}
-        >
+        <Button aria-expanded={fragment !== undefined} onClick={() => setLinkedLesson(lesson)}>
           <Link size={16} aria-hidden="true" />
           Link
         </Button>
       </div>
-      {address === undefined ? null : address.length > MAX_LINK_LENGTH ? (
-        <FieldError>This lesson is too long for a link. Download the file instead.</FieldError>
+      {fragment === undefined ? null : refusal !== undefined ? (
+        <FieldError>{refusal} Download the file instead.</FieldError>
       ) : (
         <div className="full-width" ref={intoView}>
-          <LinkField address={address} />
+          <LinkField address={buildShareUrl(fragment)} />
         </div>
       )}
     </>

@@ -10,6 +10,7 @@ import { leaveLessons, startLesson } from "../../../controllers/runLifecycle.ts"
 import { playRun } from "../../../controllers/timeline/playback.ts";
 import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { saveSolvedPuzzle } from "../../../storage/solvedPuzzles.ts";
+import { whyLinkIsRefused } from "../../files/scenarios/linkRefusal.ts";
 import { isLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { getPageUrl } from "../../shared/browser/pageUrl.ts";
@@ -203,9 +204,11 @@ function bringIntoView(element: HTMLElement | null): void {
 }
 
 function FriendLink({ scenario, attempt: { moves } }: AttemptProps) {
-  const address = useMemo(() => getPageUrl() + buildPuzzleLink(scenario, moves.length), [scenario, moves.length]);
+  const link = useMemo(() => buildPuzzleLink(scenario, moves.length), [scenario, moves.length]);
+  const refusal = useMemo(() => whyLinkIsRefused(link, "This puzzle"), [link]);
+  if (refusal !== undefined) return <p className="note">{refusal} Send its file to a friend instead.</p>;
   const note = `The link opens the unsolved puzzle and shows that you needed ${formatMoveCount(moves.length)}.`;
-  return <LinkField address={address} label="Link for a friend" note={note} isPrimary={false} />;
+  return <LinkField address={getPageUrl() + link} label="Link for a friend" note={note} isPrimary={false} />;
 }
 
 function OpenPuzzle({ scenario }: Pick<AttemptProps, "scenario">) {

@@ -1,13 +1,14 @@
 // A released run whose digest comes from reading a Windows-1252 file as Latin-1 still opens on the page.
 import "fake-indexeddb/auto";
 import { screen, waitFor } from "@testing-library/react";
+import { deleteDB } from "idb";
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { unloadAllBut } from "../../../../../src/data/datasets/loadedDatasets.ts";
 import { replay } from "../../../../../src/model/history/replay.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
-import { dropStoredVectors, storeVectors } from "../../../../../src/view/ui/files/importVectors/storedVectors.ts";
+import { storeVectors } from "../../../../../src/view/ui/files/importVectors/storedVectors.ts";
 import { openRequestedContent } from "../../../../../src/view/ui/shell/share/initialRun.ts";
 import { openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";
 import fixture from "../../../../released/windows-1252.json";
@@ -47,7 +48,7 @@ function hashOpenedRun({ session }: RenderedPart): string | undefined {
 
 afterEach(async () => {
   unloadAllBut([]);
-  await dropStoredVectors(MISREAD_DIGEST);
+  await deleteDB("replicascope");
 });
 
 describe.each([
@@ -65,8 +66,8 @@ describe.each([
     // The fixture has one character for each byte, which is how Latin-1 reads the file.
     const table = await readVectorTable("prices.csv", fixture.bytes);
     expect(table.data.digest).toBe(MISREAD_DIGEST);
-    await storeVectors(table);
     const app = await renderPage();
+    await storeVectors(app.services, table);
     const opening = open(app);
     await waitForNotice(app, /^(Opened|Started)/);
     await opening;

@@ -1,6 +1,7 @@
 // Tests restoring a run with imported vectors after a reload, with and without the vectors in browser storage.
 import "fake-indexeddb/auto";
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { assertDefined } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import {
   isDatasetInMemory,
@@ -8,7 +9,6 @@ import {
   unloadAllBut,
 } from "../../../../../src/data/datasets/loadedDatasets.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
-import { storeVectors } from "../../../../../src/view/ui/files/importVectors/storedVectors.ts";
 import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";
 import { RunSaver } from "../../../../../src/view/ui/shell/share/runSaver.ts";
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
@@ -44,30 +44,32 @@ async function reloaded(table: Awaited<ReturnType<typeof readVectorTable>>, tab:
   const keeper = await RunSaver.open(after, true, platform);
   expect(keeper.tab).toBe(former.tab);
   unloadAllBut([]);
-  return { after, keeper, former: { id: former.tab, name: "Seed 5" }, runHash };
+  return { after, keeper, former: assertDefined(await keeper.storage.getRun(former.tab), "the autosave"), runHash };
 }
 
 describe("a run of loaded vectors after a reload", () => {
   it("is restored from browser storage with the same hash", async () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
-    await storeVectors(table);
     const { after, keeper, former, runHash } = await reloaded(table, "kept");
-    await openSavedRun(after, keeper, former, false);
+    await openSavedRun(after, former, false);
     expect(after.store.getState().dialog).toBeUndefined();
     expect(isDatasetInMemory(table.data)).toBe(true);
     expect((await after.session.query("hashNow")).runHash).toBe(runHash);
     expect(keeper.tab).toBe(former.id);
   });
 
-  it("asks for the file if the vectors were not stored", async () => {
+  it("asks for the file if the vectors were deleted", async () => {
     const table = await readVectorTable("vectors.npy", sampleNumpyFile(70));
     const { after, keeper, former, runHash } = await reloaded(table, "asked");
-    await openSavedRun(after, keeper, former, false);
+    await keeper.storage.deleteImport(table.data.digest);
+    await openSavedRun(after, former, false);
     const { dialog } = after.store.getState();
-    expect(dialog).toMatchObject({ kind: "load", request: { required: { sourceName: "“Seed 5”", data: table.data } } });
+    expect(dialog).toMatchObject({
+      kind: "load",
+      request: { required: { sourceName: "The autosave", data: table.data } },
+    });
     await keeper.autosave();
-    expect(keeper.tab).not.toBe(former.id);
-    expect((await keeper.runs.get(former.id))?.text).toContain(table.data.digest);
+    expect((await keeper.listOtherRuns()).map(({ text }) => text)).toContain(former.text);
     registerLoadedTable(table);
     if (dialog?.kind === "load") await dialog.request?.required?.resume(table.data);
     expect((await after.session.query("hashNow")).runHash).toBe(runHash);

@@ -21,10 +21,17 @@ async function pageWithSavedRun(link: string, id: string) {
   const page = await createHeadlessPage();
   const platform = { storage: undefined, locks: undefined, freshId: () => id, requestPersistence: async () => true };
   const saver = await RunSaver.open(page, false, platform);
-  await saver.runs.put({ ...record, kind: "auto", at: ZERO, id, text: String(unpackFragment("run", link)) });
+  await saver.storage.putNamedRun({
+    ...record,
+    kind: "named",
+    name: "Old",
+    at: ZERO,
+    id,
+    text: String(unpackFragment("run", link)),
+  });
   const open = async (isNew: boolean) => {
     page.store.getState().dismissNotice();
-    await openSavedRun(page, saver, { id, name: "Old" }, isNew);
+    await openSavedRun(page, assertDefined(await saver.storage.getRun(id), "the run"), isNew);
     return page.store.getState().notice;
   };
   return { saver, open };

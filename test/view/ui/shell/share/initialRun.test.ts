@@ -18,7 +18,7 @@ import {
   resolveInitialRun,
   startAutosaveAndNavigation,
 } from "../../../../../src/view/ui/shell/share/initialRun.ts";
-import { createBrowserPlatform, getRunSaver, RunSaver } from "../../../../../src/view/ui/shell/share/runSaver.ts";
+import { getRunSaver, RunSaver } from "../../../../../src/view/ui/shell/share/runSaver.ts";
 import { captureRun } from "../../../../support/captureRun.ts";
 import { caseCount } from "../../../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
@@ -145,7 +145,7 @@ describe("the initial run", () => {
   it("is the lesson in the query string after a reload that interrupted its loading", async () => {
     aHistory();
     const { page } = await aPageWithHistory();
-    const saver = await RunSaver.open(page, false, createBrowserPlatform());
+    const saver = await RunSaver.open(page, false);
     const scenario = lessonNamed("one-write");
     page.store.patchState({ scenario, loadingScenario: scenario });
     await saver.autosave();
@@ -163,22 +163,20 @@ describe("the initial run", () => {
 
   it("comes from the tab's autosave, which survives if opening is cancelled", async () => {
     const { page, content } = await aPageWithHistory();
-    const keeper = await RunSaver.open(page, true, createBrowserPlatform());
+    const keeper = await RunSaver.open(page, true);
     await keeper.autosave();
     const first = present(await resolveInitialRun(nowhere));
     expect(first).toMatchObject({ kind: "former", content: { moment: content.moment } });
-    const before = await keeper.runs.get(keeper.tab);
+    const before = await keeper.storage.getRun(keeper.tab);
 
     const reloaded = await aPageThatBeginsWith(first);
     vi.spyOn(reloaded.session, "open").mockResolvedValueOnce(false);
     await openInitialRun(reloaded, first, fallback);
     expect((await reloaded.session.inputs()).inputs).toEqual(usual);
     await captureRun(reloaded);
-    // Later autosaves use a new id.
     const now = await getRunSaver(reloaded);
     await now.autosave();
-    expect(now.tab).not.toBe(keeper.tab);
-    expect(await keeper.runs.get(keeper.tab)).toEqual(before);
+    expect((await now.listOtherRuns()).map(({ text }) => text)).toContain(before?.text);
   });
 });
 
@@ -246,7 +244,7 @@ describe("back and forward in the browser", () => {
     onTestFinished(() => keeper.stop());
     const shows = (content: typeof story) =>
       vi.waitFor(async () => expect((await page.session.query("hashNow")).runHash).toBe(content.moment.hash));
-    await vi.waitFor(async () => expect(await keeper.runs.get(keeper.tab)).toMatchObject({ actions: 1 }));
+    await vi.waitFor(async () => expect(await keeper.storage.getRun(keeper.tab)).toMatchObject({ actions: 1 }));
     browser.follow(`#${linkFragment(linked)}`);
     await shows(linked);
     await vi.waitFor(() => expect(page.store.getState().notice?.text).toMatch(/^Opened a shared run/));

@@ -1,18 +1,23 @@
 // Checks that runs are autosaved, restored exactly, and never overwrite each other.
 import "fake-indexeddb/auto";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { IDBFactory } from "fake-indexeddb";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
+import { parseRunDocument } from "../../../../../src/data/link/runDocument.ts";
 import { loadBuiltInScenario } from "../../../../../src/data/scenarios/loadBuiltIn.ts";
-import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
+import { dispatchCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
 import { builtInToLoadedScenario } from "../../../../../src/view/controllers/lessons/builtInScenario.ts";
-import { leaveLessons, startLesson } from "../../../../../src/view/controllers/runLifecycle.ts";
+import { leaveLessons, restartRun, startLesson, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
+import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";
 import { openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import {
   AUTOSAVE_INTERVAL_MS,
+  PLAYHEAD_SAVE_DELAY_MS,
   RunSaver,
   type RunSaverPlatform,
 } from "../../../../../src/view/ui/shell/share/runSaver.ts";
+import { contentOf } from "../../../../released/storedRuns.ts";
 import { captureRun } from "../../../../support/captureRun.ts";
 import { aDrillResult } from "../../../../support/drillResults.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
@@ -39,6 +44,19 @@ async function crash(page: HeadlessPage): Promise<void> {
   await captureRun(page);
 }
 
+/** The content of the tab's autosave. */
+async function loadAutosave({ storage, tab }: RunSaver) {
+  return contentOf(parseRunDocument((await storage.getRun(tab))?.text ?? ""));
+}
+
+const listDescriptions = async (saver: RunSaver) =>
+  (await saver.listOtherRuns()).map(({ details }) => details.description);
+
+beforeEach(() => {
+  vi.stubGlobal("indexedDB", new IDBFactory());
+  return () => void vi.unstubAllGlobals();
+});
+
 describe("RunSaver", () => {
   it("restores a tab's run at the same position with the same hash", async () => {
     const [page, tab] = [await createHeadlessPage(), aTab()];
@@ -50,7 +68,7 @@ describe("RunSaver", () => {
     const reloaded = await createHeadlessPage();
     const again = await RunSaver.open(reloaded, true, tab);
     expect(again.tab).toBe(saver.tab);
-    const found = await again.load(again.tab);
+    const found = await loadAutosave(again);
     expect(found.moment).toEqual(content.moment);
     expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, history: "same" });
     // The open run is not listed among the saved runs.
@@ -68,79 +86,109 @@ describe("RunSaver", () => {
     await saver.autosave();
 
     const reloaded = await createHeadlessPage();
-    const found = await (await RunSaver.open(reloaded, true, tab)).load(saver.tab);
+    const found = await loadAutosave(await RunSaver.open(reloaded, true, tab));
     expect(await openRunContent(reloaded, found, false)).toEqual({ isOpen: true, history: "same" });
     expect(await captureRun(reloaded)).toEqual(content);
     expect(reloaded.frames.latest).toMatchObject({ virtualNow: seconds(3), extent: { end: seconds(8) } });
   });
 
-  it("keeps the user's run as the tab's autosave while a run of the drill is open", async () => {
+  it("keeps the user's run as the tab's autosave until the user changes a run of the drill", async () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, true, aTab());
     await crash(page);
     await saver.autosave();
-    const own = await saver.load(saver.tab);
+    const own = await loadAutosave(saver);
     const inputs = { ...own.inputs, commands: [] };
     await startLesson(page, {
       inputs,
       at: seconds(1),
-      name: "",
-      title: "",
+      name: "Failover drill",
+      title: "The leader dies",
       about: "",
       speed: 1,
       drillResult: aDrillResult,
     });
     await captureRun(page);
     await saver.autosave();
-    expect(await saver.load(saver.tab)).toEqual(own);
+    expect(await loadAutosave(saver)).toEqual(own);
+    await dispatchCommand(page, { kind: "setMode", mode: "synchronous" });
+    await saver.autosave();
+    expect((await loadAutosave(saver)).inputs.commands).toMatchObject([{ command: { kind: "setMode" } }]);
+    expect(await saver.listOtherRuns()).toMatchObject([{ actions: 1 }]);
   });
 
-  it("keeps a changed run's autosave when another run replaces it", async () => {
+  it("keeps the run before a restart, and takes it back on Undo", async () => {
+    const page = await createHeadlessPage();
+    const saver = await RunSaver.open(page, true, aTab());
+    await dispatchCommand(page, { kind: "setMode", mode: "synchronous" });
+    await crash(page);
+    await saver.autosave();
+    await restartRun(page);
+    await saver.autosave();
+    expect(await listDescriptions(saver)).toEqual(["3 replicas, Synchronous, products. Killed r1, at 2.000 s."]);
+    await undoRun(page);
+    await saver.autosave();
+    expect(await saver.storage.listRuns()).toMatchObject([{ id: saver.tab, actions: 2 }]);
+  });
+
+  it("keeps the run that a lesson replaces, and no copy of the lesson", async () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, true, aTab());
     await crash(page);
     await saver.autosave();
-    const first = saver.tab;
-    await page.session.open({ config: defaultRun(8), commands: [] }, seconds(1));
-    await captureRun(page);
-    await saver.autosave();
-    expect(saver.tab).not.toBe(first);
-    expect(await saver.runs.get(first)).toMatchObject({ seed: 47, actions: 1 });
-    expect(await saver.runs.get(saver.tab)).toMatchObject({ seed: 8, actions: 0 });
-    expect((await saver.listOtherRuns()).map(({ id }) => id)).toContain(first);
-  });
-
-  it("backs up the run that a lesson replaces, even if it is unchanged", async () => {
-    const page = await createHeadlessPage();
-    const saver = await RunSaver.open(page, true, aTab());
-    await captureRun(page);
-    await saver.autosave();
-    const { at } = await page.session.inputs();
     const found = loadBuiltInScenario("two-am");
     if (!found.ok) throw new Error(found.problem);
     await startLesson(page, builtInToLoadedScenario(found.value));
-    await captureRun(page);
     await saver.autosave();
-    const kept = (await saver.listOtherRuns()).filter(({ name }) => name.endsWith("before the lessons"));
-    expect(kept).toHaveLength(1);
-    expect(kept[0]?.at).toBe(at);
-
+    expect(await listDescriptions(saver)).toEqual(["3 replicas, Quorum, products. Killed r1, at 2.000 s."]);
     await leaveLessons(page);
-    expect(page.store.getState().scenario).toBeUndefined();
-    expect((await page.session.inputs()).inputs.config.cluster.replicaCount).toBe(3);
+    await saver.autosave();
+    expect(await saver.storage.listRuns()).toMatchObject([{ id: saver.tab, actions: 1 }]);
   });
 
-  it("saves a named run, and reports missing or damaged runs", async () => {
+  it("stores no copy of a named run that is opened again and again, and reports a damaged run", async () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, false, aTab());
+    await crash(page);
     await saver.saveAs("For Monday");
-    const named = (await saver.listOtherRuns()).find(({ name }) => name === "For Monday");
-    expect(named).toMatchObject({ kind: "named", seed: 47, actions: 0 });
-    await expect(saver.load("nobody")).rejects.toThrow("That run is no longer saved.");
-    const kept = await saver.runs.get(named?.id ?? "");
-    if (kept === undefined) throw new Error("the run was to be kept");
-    await saver.runs.put({ ...kept, text: kept.text.slice(0, -5) });
-    await expect(saver.load(kept.id)).rejects.toThrow("That run cannot be opened. Its contents cannot be read.");
+    const [named] = await saver.listOtherRuns();
+    if (named === undefined) throw new Error("the run was to be kept");
+    expect(named).toMatchObject({ kind: "named", name: "For Monday", seed: 47, actions: 1 });
+    for (let round = 0; round < 3; round += 1) {
+      await openSavedRun(page, named, true);
+      await saver.autosave();
+      await restartRun(page);
+      await saver.autosave();
+    }
+    expect(await saver.storage.listRuns()).toHaveLength(2);
+    await openSavedRun(page, { ...named, text: named.text.slice(0, -5) }, true);
+    expect(page.store.getState().notice?.text).toBe("The saved run cannot be opened. Its contents cannot be read.");
+  });
+
+  it("turns an autosave that is renamed into a named run", async () => {
+    const page = await createHeadlessPage();
+    const saver = await RunSaver.open(page, false, aTab());
+    await crash(page);
+    await saver.autosave();
+    await restartRun(page);
+    await saver.autosave();
+    for (const run of await saver.listOtherRuns()) await saver.rename(run, "Kept");
+    expect(await saver.listOtherRuns()).toMatchObject([{ kind: "named", name: "Kept" }]);
+  });
+
+  it("asks before the page is left only while an action is not saved", async () => {
+    const page = await createHeadlessPage();
+    const saver = await RunSaver.open(page, false, aTab());
+    const window = new EventTarget();
+    vi.stubGlobal("document", new EventTarget());
+    vi.stubGlobal("addEventListener", window.addEventListener.bind(window));
+    saver.start();
+    onTestFinished(() => saver.stop());
+    const canLeave = () => window.dispatchEvent(new Event("beforeunload", { cancelable: true }));
+    expect(canLeave()).toBe(true);
+    await dispatchCommand(page, { kind: "setMode", mode: "synchronous" });
+    expect(canLeave()).toBe(false);
+    await vi.waitFor(() => expect(canLeave()).toBe(true));
   });
 
   it("requests persistent storage once, and warns if it is refused", async () => {
@@ -166,10 +214,11 @@ describe("RunSaver", () => {
     const autosave = vi.spyOn(saver, "autosave").mockResolvedValue();
     const leaveTab = () => document.dispatchEvent(new Event("visibilitychange"));
     vi.stubGlobal("document", new EventTarget());
+    vi.stubGlobal("addEventListener", vi.fn());
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
     saver.start();
-    await vi.advanceTimersByTimeAsync(2 * AUTOSAVE_INTERVAL_MS);
+    await vi.advanceTimersByTimeAsync(PLAYHEAD_SAVE_DELAY_MS + 2 * AUTOSAVE_INTERVAL_MS);
     leaveTab();
     expect(autosave).toHaveBeenCalledTimes(4);
     // This starts a save that finishes only after the stop.
@@ -181,15 +230,19 @@ describe("RunSaver", () => {
     expect(autosave).not.toHaveBeenCalled();
   });
 
-  it("reports an autosave failure once, without affecting the run", async () => {
+  it("reports a failure once, and again with each action that is not saved", async () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, true, aTab());
-    saver.runs.close();
+    saver.storage.close();
     await captureRun(page);
     await saver.autosave();
-    expect(page.store.getState().notice?.text).toMatch(/^This run is not being saved: /);
+    expect(page.store.getState().notice?.text).toMatch(/^This run is not being saved\. /);
     page.store.getState().dismissNotice();
     await saver.autosave();
     expect(page.store.getState().notice).toBeUndefined();
+    await crash(page);
+    await saver.autosave();
+    page.store.getState().notice?.offer?.perform();
+    expect(page.store.getState().dialog).toEqual({ kind: "share" });
   });
 });
