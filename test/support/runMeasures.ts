@@ -24,5 +24,5 @@ export const CALM_MEASURES: RunMeasures = {
   ...{ answers: 120, stale: 0, recall: 1, leastRecall: 1, recovered: 0, stalledWrites: 0, stalledReads: 0 },
   ...{ writeP50: 24, writeP99: 28, clientWriteP50: 49, clientWriteP99: 78 },
   ...{ clientReadP50: 25, clientReadP99: 29, unavailableTime: micros(0), leaderChanges: 0 },
-  ...{ writeHistogram: [], readHistogram: [], clients: buildClientFigures() },
+  clients: buildClientFigures(),
 };

@@ -10,7 +10,7 @@ import { countStalledRequests } from "../protocol/requests/stalledRequests.ts";
 import { countRecoveredWrites } from "./backups/discardedWrites.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
 import { monitorOf } from "./monitor.ts";
-import { summarizeLatencies, toHistogram } from "./quantiles.ts";
+import { summarizeLatencies } from "./quantiles.ts";
 import { AvailabilityMeter } from "./requests/availability.ts";
 import { RunLatencies } from "./requests/latencies.ts";
 import { countWriteOutcomes, summarizeRequests } from "./requests/requestFigures.ts";
@@ -151,8 +151,7 @@ export class RunMeter {
     const { served, stale } = this.#readQuality.report();
     const { mean, least } = this.#recall.summary();
     const { write, client } = this.#latencies.report();
-    const clientLatencies = this.#latencies.answersAtClient();
-    const answers = summarizeLatencies(clientLatencies);
+    const answers = summarizeLatencies(this.#latencies.answersAtClient());
     const { account } = this.#requests;
     const { acknowledged, unknown, failed, skipped } = countWriteOutcomes(account);
     const clients = summarizeRequests(account, state.now);
@@ -179,8 +178,6 @@ export class RunMeter {
       clientWriteP99: client.write.p99,
       clientReadP50: answers.p50,
       clientReadP99: answers.p99,
-      writeHistogram: toHistogram(this.#latencies.writesFromIndex(0)),
-      readHistogram: toHistogram(clientLatencies),
       unavailableTime: this.#availability.unavailable(),
       leaderChanges: hasLeader(state.config.cluster) ? this.#countSinceStart("leaderChanges") : null,
     };

@@ -114,9 +114,6 @@ export interface RunMeasures {
   /** Latency of answered reads and searches in milliseconds, as clients see it. */
   readonly clientReadP50: number | null;
   readonly clientReadP99: number | null;
-  /** Latencies in milliseconds as clients see them, for quantiles over runs: pairs of a rounded value and its count. */
-  readonly writeHistogram: readonly number[];
-  readonly readHistogram: readonly number[];
   /** Virtual time without a write quorum. */
   readonly unavailableTime: Micros;
   /** Number of leader changes; null in a leaderless cluster. */

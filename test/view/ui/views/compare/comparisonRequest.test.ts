@@ -168,8 +168,6 @@ const measures: RunMeasures = {
   clientReadP99: 31,
   unavailableTime: micros(2_350_000),
   leaderChanges: 1,
-  writeHistogram: [],
-  readHistogram: [],
 };
 
 function comparedRun(name: string, parts: Partial<ComparedRun> = {}): ComparedRun {
