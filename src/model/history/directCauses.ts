@@ -86,11 +86,6 @@ export class ChronicleIndex {
     return this.#lines.get(address)?.findLast((event) => isEarlier(event) && predicate(event));
   }
 
-  /** The last event of the same replica or client before `event`. */
-  previous(event: ChronicleEvent): ChronicleEvent | undefined {
-    return event.actor === undefined ? undefined : this.last(event.actor, event, () => true);
-  }
-
   /** State of the event's replica right before `event`; undefined if it is not known. */
   replicaStateBefore(event: ChronicleEvent) {
     if (event.actor === undefined) return undefined;

@@ -1,5 +1,5 @@
 /** Records a cluster's load second by second, and inspects its queues, for the load diagram. */
-import { type Micros, seconds, timeBetween } from "../../../base/units.ts";
+import { type Micros, seconds } from "../../../base/units.ts";
 import { committedMembers } from "../../cluster/membership.ts";
 import type { LocalCluster } from "../../cluster/run.ts";
 import type { ClusterState } from "../../cluster/state.ts";
@@ -67,16 +67,13 @@ export function inspectQueues({ state, replicas }: LocalCluster): readonly ReadQ
     state.clients.flatMap(({ openOperations }) => openOperations.map(({ requestId }) => requestId)),
   );
   return state.replicas.map(({ id }) => {
-    const reads = (replicas.get(id)?.inbox ?? []).flatMap(({ at, input }) =>
-      input.kind === "message" && input.message.kind === "readRequest"
-        ? { at, requestId: input.message.requestId }
-        : [],
+    const requestIds = (replicas.get(id)?.inbox ?? []).flatMap(({ input }) =>
+      input.kind === "message" && input.message.kind === "readRequest" ? input.message.requestId : [],
     );
     return {
       replicaId: id,
-      waiting: reads.length,
-      abandoned: reads.filter(({ requestId }) => !awaitedIds.has(requestId)).length,
-      longestWait: timeBetween(reads[0]?.at ?? state.now, state.now),
+      waiting: requestIds.length,
+      abandoned: requestIds.filter((requestId) => !awaitedIds.has(requestId)).length,
     };
   });
 }

@@ -110,7 +110,6 @@ export interface ReadQueue {
   readonly waiting: number;
   /** How many of those no client is waiting for any more. */
   readonly abandoned: number;
-  readonly longestWait: Micros;
 }
 
 /** The load diagram covers this many seconds. */

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
-import { seconds, ZERO } from "../../../../src/base/units.ts";
+import { seconds } from "../../../../src/base/units.ts";
 import type { LoadHistory } from "../../../../src/model/protocol/overload/overload.ts";
 import { narrateOverload } from "../../../../src/view/narration/overload/overloadStories.ts";
 import { caseCount } from "../../../support/cases.ts";
@@ -29,7 +29,7 @@ it("says of a steady load exactly what its measurements show", async () => {
         const stopped = second === 1 && r2State === "back" ? [r2] : [];
         return { ...sample, at: seconds(second), stopped, paused: [], remedies: [] };
       }),
-      queues: [{ replicaId: r2, waiting: abandoned, abandoned, longestWait: ZERO }],
+      queues: [{ replicaId: r2, waiting: abandoned, abandoned }],
     };
     const isStopped = r2State === "down" || r2State === "paused";
     const story = narrateOverload(history, isStopped ? [r2] : [], r2State === "paused" ? [r2] : []);

@@ -5,8 +5,6 @@ import { useViewState } from "../hooks/appContext.ts";
 
 interface WhyButtonProps {
   readonly question: WhyQuestion;
-  /** The shard of the event, if that may differ from the shard that is shown. */
-  readonly shard?: number | undefined;
   /** A description of the event in question, such as "r2 leads term 2". */
   readonly eventText: string;
   /** Content of the button instead of the question mark. */
@@ -14,7 +12,7 @@ interface WhyButtonProps {
 }
 
 /** A button that asks why something happened. The message diagram shows the answer. */
-export function WhyButton({ question, shard, eventText, children }: WhyButtonProps) {
+export function WhyButton({ question, eventText, children }: WhyButtonProps) {
   const askWhy = useViewState((state) => state.askWhy);
   return (
     <button
@@ -22,7 +20,7 @@ export function WhyButton({ question, shard, eventText, children }: WhyButtonPro
       className="why-button faint rounded"
       aria-label={`Why? ${eventText}`}
       title="Why?"
-      onClick={() => askWhy(question, shard)}
+      onClick={() => askWhy(question)}
     >
       {children ?? <CircleHelp size={14} aria-hidden="true" />}
     </button>
