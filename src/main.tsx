@@ -3,6 +3,7 @@
  * knows both the host and the page. Until the first frame arrives, the page shows the content of `index.html`.
  */
 import { assertDefined } from "./base/assert.ts";
+import { errorMessage } from "./base/formatText.ts";
 import { preloadLazyModules } from "./base/lazyModules.ts";
 import { ZERO } from "./base/units.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "./host/firstRun.ts";
@@ -99,12 +100,18 @@ function waitForState(store: ViewStore, isMet: (state: ViewState) => boolean): P
   });
 }
 
-/** Autosave starts early if the user acts, because a reload must have that action. */
+/** Autosave starts early if the user acts. Until it has started, the browser asks before such a page is left. */
 async function scheduleAutosave(services: AppServices, isNewTab: boolean): Promise<void> {
-  const firstAction = waitForState(services.store, ({ undoRuns }) => undoRuns.length > 0);
-  await Promise.race([sleep(BACKGROUND_WORK_DELAY_MS), firstAction]);
+  const hasActed = ({ undoRuns }: ViewState): boolean => undoRuns.length > 0;
+  const warnIfUnsaved = (event: Event): void => {
+    if (hasActed(services.store.getState())) event.preventDefault();
+  };
+  // A frame has no autosave.
+  if (window.self === window.top) addEventListener("beforeunload", warnIfUnsaved);
+  await Promise.race([sleep(BACKGROUND_WORK_DELAY_MS), waitForState(services.store, hasActed)]);
   const { startAutosaveAndNavigation } = await retryWithBackoff(importRunOpener);
   await startAutosaveAndNavigation(services, isNewTab);
+  removeEventListener("beforeunload", warnIfUnsaved);
 }
 
 /** Resolves when the browser is idle, or after a second of real time at the latest. */
@@ -208,7 +215,7 @@ async function start(): Promise<void> {
     if (typeof Worker === "undefined") throw new Error("This browser has no workers, or does not allow them here.");
     await mountApp(root, await openFirstSession());
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     const failure = { reason, isTimeout: isRpcTimeout(error) };
     // If the page's script does not load either, the text in `index.html` stays.
     importPage().then(({ mountStartupError }) => mountStartupError(root, failure), reportError);

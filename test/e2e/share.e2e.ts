@@ -118,6 +118,21 @@ test("a reload restores the run and its playhead", { tag: "@long" }, async ({ st
   await expect.poll(() => runHash(page)).toBe(hash);
 });
 
+test("the run before a restart survives a reload, and a new tab offers it", async ({ page, context }) => {
+  await openPaused(page);
+  const victim = await killLeaderAndAdvance(page);
+  await page.keyboard.press("r");
+  await expect(replica(page, victim, "leader")).toBeVisible();
+  await waitForAutosave(page, 0);
+  await page.reload();
+  await expect(replica(page, victim, "leader")).toBeVisible();
+  const newTab = await context.newPage();
+  await newTab.goto("./");
+  await expect(newTab.getByText(`Last run: 3 replicas, Quorum, products. Killed ${victim}, at`)).toBeVisible();
+  await newTab.getByRole("button", { name: "Continue it" }).click();
+  await expect(replica(newTab, victim, "down")).toBeVisible();
+});
+
 /** Changes the run, waits for the autosave, and returns the values that identify it. */
 async function createAutosavedRun(page: Page) {
   const victim = await killLeaderAndAdvance(page);
@@ -189,7 +204,7 @@ test("a corrupt link shows an error, opens the default run and keeps the autosav
   await expect(leader(page)).toBeVisible();
   await expect(replica(page, victim, "leader")).toBeVisible();
   await page.keyboard.press("o");
-  await page.getByRole("button", { name: "Continue the last run" }).click();
+  await page.getByRole("button", { name: /^Continue the last run: 3 replicas, Quorum, products\. Killed r/ }).click();
   await expect(replica(page, victim, "down")).toBeVisible();
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(replica(page, victim, "leader")).toBeVisible();

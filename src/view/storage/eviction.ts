@@ -1,6 +1,9 @@
 /**
  * The one rule by which stored work is deleted without the user's request: first the oldest autosaves of closed tabs,
  * and then the imports that no remaining run or lesson uses. Named runs and lessons are never evicted.
+ *
+ * Full storage evicts nothing. Chromium does not count a deletion until its transaction has ended, so work would have
+ * to go before it is known whether the save succeeds.
  */
 import { newestFirst, type StoredImport, type StoredRun } from "./storedWork.ts";
 
@@ -9,9 +12,6 @@ export const MAX_AUTOSAVES = 30;
 
 /** Each import may take a hundred megabytes. */
 export const MAX_UNUSED_IMPORTS = 5;
-
-/** When storage is full, the attempts to save evict every unused import, and this many autosaves beyond the limit. */
-export const EXTRA_EVICTIONS = [0, 1, 2, 4, 8, 16, MAX_AUTOSAVES] as const;
 
 export interface Inventory {
   readonly runs: readonly StoredRun[];
@@ -38,14 +38,13 @@ export function selectDistinctRuns<Run extends StoredRun>(runs: readonly Run[]):
   });
 }
 
-/** `extraCount` is one of {@link EXTRA_EVICTIONS} if storage is full, and otherwise undefined. */
-export function planEviction({ runs, imports, keptIds, lessonTexts }: Inventory, extraCount?: number): Eviction {
+export function planEviction({ runs, imports, keptIds, lessonTexts }: Inventory): Eviction {
   // Autosaves without work of their own come last, so that they never push out another run.
   const ranked = [...new Set([...selectDistinctRuns(runs), ...runs.toSorted(newestFirst)])];
   const autosaves = ranked.filter(({ id, kind }) => kind === "auto" && !keptIds.has(id));
-  const evictedRuns = autosaves.slice(Math.max(0, Math.min(autosaves.length, MAX_AUTOSAVES) - (extraCount ?? 0)));
+  const evictedRuns = autosaves.slice(MAX_AUTOSAVES);
   const texts = [...runs.filter((run) => !evictedRuns.includes(run)).map(({ text }) => text), ...lessonTexts];
   // Every release has named an import by its digest, also in a branch.
   const unused = imports.filter(({ digest }) => !texts.some((text) => text.includes(digest))).toSorted(newestFirst);
-  return { runs: evictedRuns, imports: unused.slice(extraCount === undefined ? MAX_UNUSED_IMPORTS : 0) };
+  return { runs: evictedRuns, imports: unused.slice(MAX_UNUSED_IMPORTS) };
 }

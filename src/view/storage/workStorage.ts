@@ -1,13 +1,12 @@
 /**
- * Stores runs and imports in one IndexedDB database. A save and the evictions that make space for it are one
- * transaction, so a save that fails has deleted nothing.
+ * Stores runs and imports in one IndexedDB database. A save and its evictions are one transaction, so a save
+ * that fails has deleted nothing.
  */
 import { type DBSchema, deleteDB, type IDBPDatabase, type IDBPTransaction, openDB } from "idb";
-import { plural } from "../../base/formatText.ts";
 import type { HashText } from "../../base/hash.ts";
 import type { LoadedTable } from "../../data/datasets/loadedDatasets.ts";
 import { ReconnectingDatabase } from "./databaseConnection.ts";
-import { EXTRA_EVICTIONS, planEviction, selectDistinctRuns } from "./eviction.ts";
+import { planEviction } from "./eviction.ts";
 import { loadStoredLessons } from "./lessonStorage.ts";
 import { isStorageFull } from "./safeLocalStorage.ts";
 import { type DetailedRun, newestFirst, type StoredImport, type StoredRun } from "./storedWork.ts";
@@ -38,12 +37,9 @@ type Transaction = IDBPTransaction<WorkSchema, typeof STORE_NAMES, "readwrite">;
 interface Change {
   readonly runs?: readonly StoredRun[];
   /** The id of a run that one of `runs` makes redundant. */
-  readonly replacedId?: string;
+  readonly replacedId?: string | undefined;
   readonly tables?: readonly StoredTable[];
 }
-
-/** Tells the user what they should know although nothing has failed. */
-type Notify = (text: string) => void;
 
 export class StorageFullError extends Error {
   override readonly name = "StorageFullError";
@@ -56,6 +52,13 @@ export class StorageFullError extends Error {
 /** The id of the autosave of a run that a tab has left. Equal runs share it. */
 function idOfLeftRun({ id, savedAt, details }: StoredRun): string {
   return `left-${details?.digest ?? `${id}-${savedAt}`}`;
+}
+
+/** False if nothing is lost when `autosave` is overwritten: it is unchanged, continued or also stored by name. */
+function holdsOtherWork({ details }: StoredRun, runs: readonly StoredRun[], continuedDigest?: HashText): boolean {
+  if (details === undefined) return true;
+  const isNamed = runs.some((run) => run.kind === "named" && run.details?.digest === details.digest);
+  return details.isOwn && details.digest !== continuedDigest && !isNamed;
 }
 
 /** Runs `work` in a transaction, and takes back all of its writes if it throws. */
@@ -79,16 +82,15 @@ async function transact<Result>(
 /** Every method may reject, because a browser can forbid storage. */
 export class WorkStorage {
   readonly #connection: ReconnectingDatabase<WorkSchema>;
-  readonly #notify: Notify;
   /** Resolves to the imports of an earlier release for which this database has no space yet. */
   #unmovedTables: Promise<readonly StoredTable[]> | undefined;
 
-  private constructor(connection: ReconnectingDatabase<WorkSchema>, notify: Notify) {
+  private constructor(connection: ReconnectingDatabase<WorkSchema>) {
     this.#connection = connection;
-    this.#notify = notify;
   }
 
-  static async open(notify: Notify): Promise<WorkStorage> {
+  /** `notify` tells the user why opening has to wait, if it does. */
+  static async open(notify: (text: string) => void): Promise<WorkStorage> {
     const connection = await ReconnectingDatabase.open(() =>
       openDB<WorkSchema>(DATABASE_NAME, 2, {
         upgrade: (database, version) => {
@@ -101,7 +103,7 @@ export class WorkStorage {
         blocking: (_current, _blocked, { target }) => target instanceof IDBDatabase && target.close(),
       }),
     );
-    return new WorkStorage(connection, notify);
+    return new WorkStorage(connection);
   }
 
   listRuns(): Promise<readonly StoredRun[]> {
@@ -116,36 +118,27 @@ export class WorkStorage {
    * Stores the open run of a tab. `continuedDigest` names the earlier state that `run` continues. If the tab's autosave
    * holds any other work, that stays as an autosave of its own.
    */
-  putAutosave(run: StoredRun, continuedDigest?: HashText): Promise<void> {
+  putAutosave(run: DetailedRun, continuedDigest?: HashText): Promise<void> {
     return this.#write((runs) => {
       const former = runs.find(({ id }) => id === run.id);
-      const digest = former?.details?.digest;
-      const isCovered =
-        digest !== undefined &&
-        (digest === continuedDigest ||
-          digest === run.details?.digest ||
-          runs.some(({ kind, details }) => kind === "named" && details?.digest === digest));
-      const isLeft = former !== undefined && former.details?.isOwn !== false && !isCovered;
-      return { runs: isLeft ? [{ ...former, id: idOfLeftRun(former) }, run] : [run], replacedId: idOfLeftRun(run) };
+      const replacedId = idOfLeftRun(run);
+      // After a reload, the page no longer knows what the run was opened as.
+      if (former?.details?.digest === run.details.digest)
+        return { runs: [{ ...run, details: { ...run.details, isOwn: former.details.isOwn } }], replacedId };
+      const isLeft = former !== undefined && holdsOtherWork(former, runs, continuedDigest);
+      return { runs: isLeft ? [{ ...former, id: idOfLeftRun(former) }, run] : [run], replacedId };
     });
   }
 
-  /** Stores a run that is never evicted. It replaces the run `replacedId`, or else an equal run of the same name. */
-  putNamedRun(run: StoredRun, replacedId?: string): Promise<void> {
-    const isEqual = ({ kind, name, details }: StoredRun): boolean =>
-      kind === "named" && name === run.name && details?.digest === run.details?.digest;
-    return this.#write((runs) => ({ runs: [run], replacedId: replacedId ?? runs.find(isEqual)?.id ?? run.id }));
+  /** Stores a run that is never evicted, unless an equal run has that name already. */
+  putNamedRun(run: StoredRun): Promise<void> {
+    const isEqual = ({ kind, name, text }: StoredRun): boolean =>
+      kind === "named" && name === run.name && text === run.text;
+    return this.#write((runs) => ({ runs: [run], replacedId: runs.find(isEqual)?.id }));
   }
 
-  /** An autosave is deleted with its copies, which the list does not show. */
-  deleteRun({ id, kind, details }: DetailedRun): Promise<void> {
-    return this.#transact(async (transaction) => {
-      const runs = transaction.objectStore("runs");
-      for (const run of await runs.getAll()) {
-        const isCopy = kind === "auto" && run.kind === "auto" && run.details?.digest === details.digest;
-        if (run.id === id || isCopy) await runs.delete(run.id);
-      }
-    });
+  deleteRun(id: string): Promise<void> {
+    return this.#connection.withDatabase((database) => database.delete("runs", id));
   }
 
   /** The newest first. */
@@ -177,23 +170,16 @@ export class WorkStorage {
   }
 
   /** Writes the change that `decide` derives from the stored runs. Throws {@link StorageFullError} if it cannot fit. */
-  async #write(decide: (runs: readonly StoredRun[]) => Change): Promise<void> {
+  async #write(decide: (runs: readonly StoredRun[]) => Change, isRetry = false): Promise<void> {
     const openIds = await listOpenTabIds();
-    let quotaError: unknown;
-    for (const extraCount of [undefined, ...EXTRA_EVICTIONS]) {
-      try {
-        const lostCount = await this.#transact((transaction) => applyChange(transaction, decide, openIds, extraCount));
-        if (extraCount !== undefined && lostCount > 0)
-          this.#notify(`This browser ran out of space, and deleted ${plural(lostCount, "old autosave")}.`);
-        return;
-      } catch (error) {
-        if (!isStorageFull(error)) throw error;
-        quotaError = error;
-        // The drill can compute its results again.
-        if (extraCount === undefined) await dropStoredTrials();
-      }
+    try {
+      await this.#transact((transaction) => applyChange(transaction, decide, openIds));
+    } catch (error) {
+      if (!isStorageFull(error)) throw error;
+      // The drill can compute its results again.
+      if (isRetry || !(await dropStoredTrials())) throw new StorageFullError(error);
+      await this.#write(decide, true);
     }
-    throw new StorageFullError(quotaError);
   }
 
   /** The former database is deleted only after its imports are here. The move evicts nothing. */
@@ -211,7 +197,10 @@ export class WorkStorage {
       await deleteDB(FORMER_IMPORTS_NAME);
       return [];
     };
-    this.#unmovedTables ??= move();
+    this.#unmovedTables ??= move().catch((error: unknown) => {
+      this.#unmovedTables = undefined;
+      throw error;
+    });
     return this.#unmovedTables;
   }
 }
@@ -229,13 +218,11 @@ async function deleteImport(transaction: Transaction, digest: HashText): Promise
   await transaction.objectStore("imports").delete(digest);
 }
 
-/** Evicts, and then writes. Returns the number of evicted autosaves that held work of their own. */
 async function applyChange(
   transaction: Transaction,
   decide: (runs: readonly StoredRun[]) => Change,
   openIds: readonly string[],
-  extraCount: number | undefined,
-): Promise<number> {
+): Promise<void> {
   const runStore = transaction.objectStore("runs");
   const [stored, storedImports] = await Promise.all([runStore.getAll(), transaction.objectStore("imports").getAll()]);
   const { runs: added = [], replacedId, tables = [] } = decide(stored);
@@ -243,11 +230,10 @@ async function applyChange(
   const runs = [...stored.filter(({ id }) => id !== replacedId && !addedIds.includes(id)), ...added];
   const imports = storedImports.filter(({ digest }) => !tables.some(({ table }) => table.data.digest === digest));
   const lessonTexts = loadStoredLessons().map(({ text }) => text);
-  const evicted = planEviction({ runs, imports, keptIds: new Set([...openIds, ...addedIds]), lessonTexts }, extraCount);
+  const evicted = planEviction({ runs, imports, keptIds: new Set([...openIds, ...addedIds]), lessonTexts });
   if (replacedId !== undefined) await runStore.delete(replacedId);
   for (const { id } of evicted.runs) await runStore.delete(id);
   for (const { digest } of evicted.imports) await deleteImport(transaction, digest);
   for (const run of added) await runStore.put(run);
   await putTables(transaction, tables);
-  return selectDistinctRuns(runs).filter((run) => evicted.runs.includes(run)).length;
 }

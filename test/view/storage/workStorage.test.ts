@@ -6,6 +6,7 @@ import { MAX_AUTOSAVES, MAX_UNUSED_IMPORTS } from "../../../src/view/storage/evi
 import { storeLesson } from "../../../src/view/storage/lessonStorage.ts";
 import type { DetailedRun } from "../../../src/view/storage/storedWork.ts";
 import { claimTabId } from "../../../src/view/storage/tabId.ts";
+import { TRIAL_DATABASE_NAME } from "../../../src/view/storage/trialDatabase.ts";
 import { StorageFullError, WorkStorage } from "../../../src/view/storage/workStorage.ts";
 import { createProfile, type Profile } from "../../support/browserStorage.ts";
 import { readVectorTable, sampleJsonLines, sampleNumpyFile } from "../../support/sampleVectorFiles.ts";
@@ -83,21 +84,19 @@ describe("a tab's autosave", () => {
     expect(await listIds()).toEqual(["named", "tab"]);
   });
 
-  it("is deleted with its copies, which a named run is not", async () => {
-    const [named, auto] = [aRun("named", 1, { digest: "a", isNamed: true }), aRun("auto", 2, { digest: "a" })];
-    await storage.putNamedRun(named);
-    for (const run of [auto, aRun("copy", 3, { digest: "a" }), aRun("other", 4)]) await storage.putAutosave(run);
-    await storage.deleteRun(named);
-    expect(await listIds()).toEqual(["auto", "copy", "other"]);
-    await storage.deleteRun(auto);
-    expect(await listIds()).toEqual(["other"]);
+  it("stays the user's own, or unchanged, when a reloaded page writes it again", async () => {
+    for (const isOwn of [true, false]) {
+      await storage.putAutosave(aRun(`${isOwn}`, 1, { isOwn }));
+      await storage.putAutosave(aRun(`${isOwn}`, 2, { isOwn: !isOwn }));
+      expect(await storage.getRun(`${isOwn}`)).toMatchObject({ savedAt: 2, details: { isOwn } });
+    }
   });
 });
 
-it("a double click on Save stores one run, and another run of the same name stays", async () => {
-  const save = (id: string, digest: string) =>
-    storage.putNamedRun({ ...aRun(id, Number(id), { digest, isNamed: true }), name: "Monday" });
-  await Promise.all([save("1", "a"), save("2", "a"), save("3", "b")]);
+it("an equal run is not saved twice under one name, but another moment of it is", async () => {
+  const save = (id: string, text: string) =>
+    storage.putNamedRun({ ...aRun(id, Number(id), { digest: "a", isNamed: true }), name: "Monday", text });
+  await Promise.all([save("1", "at 5 s"), save("2", "at 5 s"), save("3", "at 9 s")]);
   expect(await listIds()).toEqual(["2", "3"]);
 });
 
@@ -130,24 +129,29 @@ describe("eviction", () => {
     expect((await listFiles()).slice(MAX_UNUSED_IMPORTS - 1)).toEqual(["21.npy", "11.npy", "10.npy"]);
   });
 
-  it("makes space with an unused import, then with the oldest autosave and its import, and says so", async () => {
-    const [used, unused] = [await aTable(10), await aTable(11)];
-    await storage.putImport(used, 1);
-    await storage.putImport(unused, 2);
-    await storage.putAutosave(aRun("oldest", 1, { uses: used.data.digest }));
-    await fillAutosaves(2);
-    profile.quota.limit = profile.quota.measure();
-    await storage.putNamedRun(aRun("first", 200, { isNamed: true }));
-    expect([await listFiles(), (await listIds()).length, notify.mock.calls]).toEqual([["10.npy"], 4, []]);
-    profile.quota.limit = profile.quota.measure();
-    await storage.putNamedRun(aRun("second", 201, { isNamed: true }));
-    expect([await listFiles(), await listIds()]).toEqual([[], ["auto-1", "auto-2", "first", "second"]]);
-    expect(notify).toHaveBeenCalledExactlyOnceWith("This browser ran out of space, and deleted 1 old autosave.");
+  it("takes an import once the last autosave that used it is gone", async () => {
+    const table = await aTable(10);
+    await storage.putImport(table, 1);
+    await storage.putAutosave(aRun("oldest", 1, { uses: table.data.digest }));
+    for (let rows = 20; rows < 20 + MAX_UNUSED_IMPORTS; rows += 1) await storage.putImport(await aTable(rows), rows);
+    await fillAutosaves(MAX_AUTOSAVES);
+    expect(await listFiles()).toContain("10.npy");
+    await storage.putAutosave(aRun("newest", 200));
+    expect(await listFiles()).not.toContain("10.npy");
   });
 
-  it("takes nothing for a save that fails anyway", async () => {
-    await fillAutosaves(3);
+  it("gives up the drill's results when storage is full", async () => {
+    const trials = await openDB(TRIAL_DATABASE_NAME, 1);
+    trials.close();
+    profile.quota.limit = 0;
+    await expect(storage.putAutosave(aRun("tab", 1))).rejects.toThrow(StorageFullError);
+    expect(await indexedDB.databases()).toEqual([{ name: "replicascope", version: 2 }]);
+  });
+
+  it("takes nothing for a save that fails", async () => {
     await storage.putImport(await aTable(10), 1);
+    await fillAutosaves(MAX_AUTOSAVES + 1);
+    const ids = await listIds();
     profile.quota.limit = 50;
     await expect(storage.putAutosave(aRun("auto-3", 200, { digest: "new" }))).rejects.toThrow(StorageFullError);
     await expect(storage.putImport(await aTable(20), 2)).rejects.toThrow(StorageFullError);
@@ -155,7 +159,7 @@ describe("eviction", () => {
     profile.quota.limit = Number.POSITIVE_INFINITY;
     const broken = { ...(await aTable(30)), texts: Object.assign([""], { at: () => "" }) };
     await expect(storage.putImport(broken, 3)).rejects.toMatchObject({ name: "DataCloneError" });
-    expect([await listIds(), await listFiles()]).toEqual([["auto-1", "auto-2", "auto-3"], ["10.npy"]]);
+    expect([await listIds(), await listFiles()]).toEqual([ids, ["10.npy"]]);
   });
 });
 

@@ -40,7 +40,8 @@ function changeExercise(
 }
 
 export const presentingActions = {
-  startPresenting: (): StateChange => ({ isPresenting: true }),
+  /** An offer such as the last run is not for the audience. */
+  startPresenting: ({ notice }): StateChange => ({ isPresenting: true, notice: notice?.offer ? undefined : notice }),
   stopPresenting,
   lectureBegan: (_, lecture: Lecture): StateChange => ({ lecture }),
   /** Undefined returns to the order of the catalog. Choosing a lecture, even the same one, restarts the timetable. */

@@ -26,7 +26,7 @@ import { ColumnForm } from "./ColumnForm.tsx";
 import { EncodingQuestion } from "./EncodingQuestion.tsx";
 import { ImportProgress } from "./ImportProgress.tsx";
 import { Preview } from "./Preview.tsx";
-import { storeVectorsIfMissing } from "./storedVectors.ts";
+import { storeVectors } from "./storedVectors.ts";
 import { type FileImport, type ImportPhase, useFileImport } from "./useFileImport.ts";
 import { withVectors } from "./vectorsInUse.ts";
 
@@ -115,10 +115,10 @@ function withExpectedDigest(table: LoadedTable, { digest }: RequiredDataset): Lo
 function resumeRun(services: AppServices, required: RequiredVectors, table: LoadedTable): void {
   const checked = withExpectedDigest(table, required.data);
   void notifyOnError(services, async () => {
+    await storeVectors(services, checked);
     await withVectors(services, checked, () => required.resume(checked.data));
     const note = describeParsingChange(required.data, table.data);
     if (note !== undefined) services.store.getState().notify(note);
-    await storeVectorsIfMissing(services, checked.data);
   });
 }
 
@@ -148,11 +148,12 @@ export default function ImportDialog({ request, startRun }: ImportDialogProps) {
     if (required !== undefined) resumeRun(services, required, table);
   });
   const [isStarting, setStarting] = useState(false);
-  const start = ({ table, truncatedCount }: EmbeddedFile, replicaCount: number): void => {
+  const start = async ({ table, truncatedCount }: EmbeddedFile, replicaCount: number): Promise<void> => {
     setStarting(true);
     if (!fileImport.hasFile) keepQuery(services);
-    const warning = describeTruncatedTexts(truncatedCount);
-    void startRun(services, table, replicaCount, warning).then(() => setStarting(false));
+    await storeVectors(services, table);
+    await startRun(services, table, replicaCount, describeTruncatedTexts(truncatedCount));
+    setStarting(false);
   };
   const { task, parseOptions } = fileImport;
   const phase = task === undefined && !isStarting ? fileImport.phase : undefined;
@@ -188,7 +189,12 @@ export default function ImportDialog({ request, startRun }: ImportDialogProps) {
         />
       ) : null}
       {phase?.kind === "preview" ? (
-        <Preview phase={phase} fileImport={fileImport} storageNote={PRIVACY_NOTE} onStart={start} />
+        <Preview
+          phase={phase}
+          fileImport={fileImport}
+          storageNote={PRIVACY_NOTE}
+          onStart={(file, count) => void start(file, count)}
+        />
       ) : null}
     </DialogFrame>
   );

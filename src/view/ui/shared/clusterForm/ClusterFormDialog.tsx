@@ -43,6 +43,8 @@ interface ClusterFormDialogProps {
   /** Gets only valid setups. An empty name stands for the default name. The caller closes the dialog. */
   readonly onSubmit: (cluster: DrillCluster) => void;
   readonly onClose: () => void;
+  /** Shown above the form. */
+  readonly children?: ReactNode;
 }
 
 export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
@@ -70,6 +72,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
   };
   return (
     <DialogFrame title={title} description={description} onClose={onClose} wide>
+      {props.children}
       <form className="cluster-form stack one-column" onSubmit={submit} noValidate>
         <SystemFields draft={draft} problem={problems.system} onChange={setDraft} />
         <div className="stack one-column gap-1">

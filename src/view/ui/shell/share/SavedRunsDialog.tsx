@@ -21,7 +21,7 @@ import { type Change, formatSaveTime, StoredVectorsList } from "./StoredVectorsL
 
 const MAX_NAME_LENGTH = 60;
 
-const AUTOSAVE_NOTE = `This browser saves each run that you change, and keeps the last ${MAX_AUTOSAVES}, or fewer if it runs out of space. A run with a name stays until you delete it. Nothing leaves this computer.`;
+const AUTOSAVE_NOTE = `This browser saves each run that you change, and keeps the last ${MAX_AUTOSAVES}. A run with a name stays until you delete it. Nothing leaves this computer.`;
 
 /** The stored runs, undefined until they are loaded, and the stored imports. */
 function useSavedRuns() {
@@ -52,8 +52,10 @@ function useSavedRuns() {
       // A deletion may have made space for the open run.
       if (saver.saveError !== undefined) await saver.autosave();
       await refresh();
+      return true;
     } catch (error) {
       setProblem(errorMessage(error));
+      return false;
     }
   };
   return { runs, imports, problem, refusal, saveError, change };
@@ -62,15 +64,19 @@ function useSavedRuns() {
 function SaveForm({ change }: { readonly change: Change }) {
   const defaultName = useViewState(({ scenario, config }) => scenario?.title ?? `Seed ${config?.seed ?? 0}`);
   const [name, setName] = useState(defaultName);
+  // A double click must not save a playing run twice.
+  const [savedName, setSavedName] = useState<string>();
   const save = (event: FormEvent) => {
     event.preventDefault();
     const trimmedName = name.trim();
-    if (trimmedName !== "") void change((saver) => saver.saveAs(trimmedName));
+    if (trimmedName === "" || name === savedName) return;
+    setSavedName(name);
+    void change((saver) => saver.saveAs(trimmedName)).then((isDone) => isDone || setSavedName(undefined));
   };
   return (
     <form className="flex items-end" onSubmit={save}>
       <InputField label="Save the current run as" maxLength={MAX_NAME_LENGTH} value={name} onText={setName} />
-      <Button type="submit" disabled={name.trim() === ""}>
+      <Button type="submit" disabled={name.trim() === ""} aria-disabled={name === savedName}>
         <Save size={16} aria-hidden="true" />
         Save
       </Button>
@@ -81,6 +87,10 @@ function SaveForm({ change }: { readonly change: Change }) {
 function describeSave({ kind, seed, actions, at, savedAt }: DetailedRun): string {
   const verb = kind === "auto" ? "autosaved" : "saved";
   return `Seed ${seed}, ${plural(actions, "action")}, at ${formatElapsed(at)}, ${verb} ${formatSaveTime(savedAt)}`;
+}
+
+function namedFirst(a: DetailedRun, b: DetailedRun): number {
+  return Number(b.kind === "named") - Number(a.kind === "named");
 }
 
 interface RunItemProps {
@@ -113,7 +123,7 @@ function RunItem({ run, onOpen, change }: RunItemProps) {
           Open
         </Button>
         <IconButton name={`Rename ${title}`} Icon={Pencil} size={16} onClick={() => setNaming(!isNaming)} />
-        <DeleteButton itemName={title} onDelete={() => void change((saver) => saver.storage.deleteRun(run))} />
+        <DeleteButton itemName={title} onDelete={() => void change((saver) => saver.delete(run))} />
       </div>
     </li>
   );
@@ -132,27 +142,16 @@ export default function SavedRunsDialog() {
   return (
     <DialogFrame title="Save or open" description={refusal ?? saveError ?? AUTOSAVE_NOTE} wide>
       {last === undefined ? null : (
-        <Button kind="main" className="self-start" onClick={() => openRun(last)}>
+        <Button kind="main" onClick={() => openRun(last)}>
           <Play size={16} aria-hidden="true" />
-          Continue the last run
+          <span className="wrap-anywhere">Continue the last run: {titleRun(last)}</span>
         </Button>
       )}
       {refusal === undefined ? <SaveForm change={change} /> : null}
       {problem === undefined ? null : <FieldError>{problem}</FieldError>}
       {(problem ?? refusal ?? saveError) === undefined ? null : (
-        <Button className="self-start" onClick={() => services.store.getState().openDialog({ kind: "share" })}>
-          Keep this run as a file…
-        </Button>
+        <Button onClick={() => services.store.getState().openDialog({ kind: "share" })}>Download this run…</Button>
       )}
-      {runs?.length === 0 ? <p className="note">No other runs yet.</p> : null}
-      {runs === undefined || runs.length === 0 ? null : (
-        <ul className="overflow-auto border-above" aria-label="Saved runs">
-          {runs.map((run) => (
-            <RunItem key={run.id} run={run} onOpen={() => openRun(run)} change={change} />
-          ))}
-        </ul>
-      )}
-      <StoredVectorsList imports={imports} change={change} />
       <FileButton
         label="Open a file…"
         onFile={(file) => {
@@ -161,6 +160,15 @@ export default function SavedRunsDialog() {
         }}
       />
       <p className="note">Choose a scenario or vector file, or drop one anywhere on the page.</p>
+      {runs?.length === 0 ? <p className="note">No other runs yet.</p> : null}
+      {runs === undefined || runs.length === 0 ? null : (
+        <ul className="border-above" aria-label="Saved runs">
+          {runs.toSorted(namedFirst).map((run) => (
+            <RunItem key={run.id} run={run} onOpen={() => openRun(run)} change={change} />
+          ))}
+        </ul>
+      )}
+      <StoredVectorsList imports={imports} change={change} />
     </DialogFrame>
   );
 }

@@ -13,8 +13,8 @@ import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { startImportedRun } from "./importedRun.ts";
 import type { RunSaver } from "./runSaver.ts";
 
-/** Does something with the stored work, and then shows the result or the error in the dialog. */
-export type Change = (work: (saver: RunSaver) => Promise<void>) => Promise<void>;
+/** Does something with the stored work, and then shows the result or the error in the dialog. True if it worked. */
+export type Change = (work: (saver: RunSaver) => Promise<void>) => Promise<boolean>;
 
 export function formatSaveTime(savedAt: number): string {
   return new Date(savedAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
@@ -68,8 +68,8 @@ export function StoredVectorsList({ imports, change }: StoredVectorsListProps) {
   return (
     <Section title="Imported vectors">
       <p className="note">
-        Each stays while a saved run or lesson uses it, and so do the last {MAX_UNUSED_IMPORTS} others if there is
-        space. If you delete one, its runs will ask for the file again.
+        Each stays while a saved run or lesson uses it, and so do the last {MAX_UNUSED_IMPORTS} others. If you delete
+        one, its runs will ask for the file again.
       </p>
       <ul className="border-above" aria-label="Imported vectors">
         {imports.map((stored) => (

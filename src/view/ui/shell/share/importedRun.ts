@@ -8,12 +8,11 @@ import { replaceRun } from "../../../controllers/runLifecycle.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
 import { withTrafficFor } from "../../../store/traffic.ts";
-import { storeVectors } from "../../files/importVectors/storedVectors.ts";
 import { withVectors } from "../../files/importVectors/vectorsInUse.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { getRunSaver } from "./runSaver.ts";
 
-/** The open dialog closes only when the import and its run are stored, so that a reload has them from then on. */
+/** The open dialog closes only when the run is stored, so that a reload has it from then on. */
 export const startImportedRun = intention(async (turn, table: LoadedTable, replicaCount: number, warning?: string) => {
   const state = turn.store.getState();
   const config = configForNewRun(state);
@@ -21,10 +20,9 @@ export const startImportedRun = intention(async (turn, table: LoadedTable, repli
   const { data } = table;
   const inputs = createPatchedRun(withTrafficFor(config, data), { dataset: data, replicaCount });
   const content = createPausedRunContent(inputs, INITIAL_PLAYHEAD_TIME, state.playbackRate);
-  await storeVectors(turn, table);
   // A frame has no autosave. If this browser forbids storage, the page has already said so.
   const saver = isEmbedded() ? undefined : await getRunSaver(turn).catch(() => undefined);
-  await saver?.saveNextRun({ ...content, isPlaying: state.isPlaying });
+  await saver?.saveOtherRun({ ...content, isPlaying: state.isPlaying });
   state.closeDialog();
   const run = state.sharded === undefined ? "a run" : "an unsharded run";
   const notice = `Started ${run} with ${data.file}. Your previous run is kept.`;

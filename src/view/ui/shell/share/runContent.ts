@@ -26,6 +26,7 @@ import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { restoreSavedLesson } from "../../teaching/lessons/savedProgress.ts";
 import { deserializePuzzle } from "../../teaching/puzzle/puzzleLoading.ts";
 import { describeSharedRun } from "./historyNotice.ts";
+import { sharedInputs } from "./runDetails.ts";
 import { captureSelection, restoreSelection } from "./viewSelection.ts";
 
 function countEvents(frame: Frame): TotalEvents {
@@ -122,6 +123,7 @@ export const openRunContent = intention(async (turn, content: RunContent, isNew:
 export const openSharedRun = intention(async (turn, content: RunContent, isNew: boolean): Promise<boolean> => {
   const opened = await openRunContent(turn, content, isNew);
   if (!opened?.isOpen) return false;
+  sharedInputs.set(turn.store, content.inputs);
   // The host page explains an embedded run.
   const notice = isEmbedded() && opened.history === "same" ? undefined : describeSharedRun(content, opened.history);
   if (notice !== undefined) turn.store.getState().notifyInFull(notice, isNew ? "undo" : undefined);

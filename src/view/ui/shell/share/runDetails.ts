@@ -15,6 +15,7 @@ import { formatBranchName } from "../../../narration/events/commandText.ts";
 import type { DetailedRun, RunDetails, StoredRun } from "../../../storage/storedWork.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { createRunInputs } from "../../../store/runInputs.ts";
+import type { ViewStore } from "../../../store/viewStore.ts";
 
 /** Undefined for a step that the user cannot have given. */
 function toUserCommand({ command, script }: TimedCommand): UserCommand | undefined {
@@ -48,13 +49,16 @@ function describeInputs(inputs: RunInputs): string {
   return `${describeSize(config)}, ${mode}, ${data}. ${describeLastAction(inputs)}`.trimEnd();
 }
 
-/** `given` is the run as its lesson or file defines it. */
-export function deriveRunDetails({ inputs, branches }: RunContent, given?: RunInputs): RunDetails {
+/** The run of the link or shared file that a page has opened last. */
+export const sharedInputs = new WeakMap<ViewStore, RunInputs>();
+
+/** A run is unchanged if it is the default run, or one of the `given` runs of a lesson, file or link. */
+export function deriveRunDetails({ inputs, branches }: RunContent, given: readonly RunInputs[] = []): RunDetails {
   const openDigest = inputsDigest(inputs);
   const hash = createHash();
   feedText(hash, openDigest);
   for (const branch of branches) feedText(hash, inputsDigest(branch.inputs));
-  const isUnchanged = openDigest === inputsDigest(given ?? createRunInputs(firstPageRun(FIRST_SEED)));
+  const isUnchanged = [createRunInputs(firstPageRun(FIRST_SEED)), ...given].map(inputsDigest).includes(openDigest);
   return { digest: hashText(hash), isOwn: branches.length > 0 || !isUnchanged, description: describeInputs(inputs) };
 }
 
@@ -74,5 +78,6 @@ export function hasName({ kind, name, seed }: StoredRun): boolean {
 
 /** The run's name if it has one, and otherwise its description. */
 export function titleRun(run: DetailedRun): string {
-  return hasName(run) ? run.name : run.details.description;
+  if (!hasName(run)) return run.details.description;
+  return run.kind === "named" ? run.name : `Your run of “${run.name}”`;
 }

@@ -6,7 +6,7 @@
 import { deepEqual } from "../../../../base/equality.ts";
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { HashText } from "../../../../base/hash.ts";
-import type { RunContent } from "../../../../data/link/runContent.ts";
+import { createPausedRunContent, type RunContent } from "../../../../data/link/runContent.ts";
 import { serializeRunDocument } from "../../../../data/link/runDocument.ts";
 import type { DatasetName } from "../../../../model/protocol/dataset.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
@@ -17,6 +17,7 @@ import {
   claimTabId,
   createRandomId,
   createTabIdStorage,
+  listOpenTabIds,
   storeTabId,
   type TabPlatform,
   tryLockId,
@@ -31,7 +32,7 @@ import { getWorkStorage } from "../../shared/browser/pageStorage.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { attachLessonProgress } from "../../teaching/lessons/savedProgress.ts";
 import { captureOpenRun } from "./runContent.ts";
-import { deriveRunDetails, withDetails } from "./runDetails.ts";
+import { deriveRunDetails, sharedInputs, withDetails } from "./runDetails.ts";
 
 export const AUTOSAVE_INTERVAL_MS = 900;
 
@@ -73,21 +74,6 @@ function isSavable(state: ViewState): boolean {
 /** The ids of a run's branches, the open one first. Every run that the page opens gets new ids. */
 function listBranchIds({ currentBranch, branches }: ViewState): readonly number[] {
   return [currentBranch, ...branches].map(({ id }) => id);
-}
-
-function toAutosave(id: string, content: RunContent, scenario?: LoadedScenario): DetailedRun {
-  const { config, commands } = content.inputs;
-  return {
-    id,
-    kind: "auto",
-    name: scenario?.title ?? `Seed ${config.seed}`,
-    savedAt: Date.now(),
-    seed: config.seed,
-    at: content.moment.at,
-    actions: commands.length,
-    text: serializeRunDocument(content),
-    details: deriveRunDetails(content, scenario?.isChanged ? undefined : scenario?.inputs),
-  };
 }
 
 /** The last autosave that a tab has written. */
@@ -181,7 +167,10 @@ export class RunSaver {
         event.preventDefault();
     };
     addEventListener("beforeunload", warnIfUnsaved, { signal });
-    this.#schedule(PLAYHEAD_SAVE_DELAY_MS);
+    // The user may have replaced a run while this script was loading.
+    for (const { inputs, at, siblings, scenario } of store.getState().undoRuns)
+      if (siblings) void this.saveOtherRun({ ...createPausedRunContent(inputs, at), branches: siblings }, scenario);
+    this.#schedule(0);
   }
 
   #schedule(delayMs: number): void {
@@ -209,11 +198,32 @@ export class RunSaver {
     await this.#writes;
   }
 
-  /** Saves a new run before it opens, so that a reload has it even while it is being computed. */
-  async saveNextRun(content: RunContent): Promise<void> {
-    const run = toAutosave(this.#tab, content);
+  /** Saves a run that is about to open, or that has been replaced. The next autosave keeps it if it is another run. */
+  async saveOtherRun(content: RunContent, scenario?: LoadedScenario): Promise<void> {
+    const run = this.#toAutosave(this.#tab, content, scenario);
     this.#enqueue(run, () => this.#write(run, []));
     await this.#writes;
+    // Opening a run clears a warning, so the next failure must repeat it.
+    this.#failure = undefined;
+  }
+
+  #toAutosave(id: string, content: RunContent, scenario: LoadedScenario | undefined): DetailedRun {
+    const { config, commands } = content.inputs;
+    const given = [scenario?.isChanged ? undefined : scenario?.inputs, sharedInputs.get(this.#services.store)];
+    return {
+      id,
+      kind: "auto",
+      name: scenario?.title ?? `Seed ${config.seed}`,
+      savedAt: Date.now(),
+      seed: config.seed,
+      at: content.moment.at,
+      actions: commands.length,
+      text: serializeRunDocument(content),
+      details: deriveRunDetails(
+        content,
+        given.filter((inputs) => inputs !== undefined),
+      ),
+    };
   }
 
   /** Reads the open run, and queues its write. */
@@ -224,7 +234,7 @@ export class RunSaver {
     this.#captured = { frame, state };
     try {
       const content = await this.#readOpenRun();
-      const run = toAutosave(id, content, state.scenario);
+      const run = this.#toAutosave(id, content, state.scenario);
       this.#enqueue(run, async () => {
         await this.#write(run, listBranchIds(state));
         this.#savedState = state;
@@ -272,14 +282,14 @@ export class RunSaver {
     const message = `This run is not being saved. ${errorMessage(error)}`;
     const { notifyWithOffer, openDialog } = this.#services.store.getState();
     if (this.#failure === undefined || (digest !== undefined && digest !== this.#failure.digest))
-      notifyWithOffer(message, { name: "Keep it as a file…", perform: () => openDialog({ kind: "share" }) });
+      notifyWithOffer(message, { name: "Download…", perform: () => openDialog({ kind: "share" }) });
     this.#failure = { message, digest };
   }
 
   /** Saves the open run under a name. The first time, this also asks the browser not to delete saved runs. */
   async saveAs(name: string): Promise<void> {
     const { store } = this.#services;
-    const run = toAutosave(createRandomId(), await this.#readOpenRun(), store.getState().scenario);
+    const run = this.#toAutosave(createRandomId(), await this.#readOpenRun(), store.getState().scenario);
     await this.storage.putNamedRun({ ...run, kind: "named", name });
     if (this.#hasRequestedPersistence) return;
     this.#hasRequestedPersistence = true;
@@ -288,9 +298,24 @@ export class RunSaver {
     notify(`Saved “${name}”. The browser may delete it to free up space, so use Share to keep it as a file.`);
   }
 
-  /** An autosave that gets a name becomes a named run, which is never evicted. */
+  /** An autosave that gets a name is copied to a named run, because a tab may still need it. */
   async rename(run: StoredRun, name: string): Promise<void> {
-    await this.storage.putNamedRun({ ...run, id: createRandomId(), kind: "named", name }, run.id);
+    await this.storage.putNamedRun({
+      ...run,
+      id: run.kind === "named" ? run.id : createRandomId(),
+      kind: "named",
+      name,
+    });
+  }
+
+  /** An autosave is deleted with its copies, which the list does not show. */
+  async delete({ id, kind, details }: DetailedRun): Promise<void> {
+    if (kind === "named") return await this.storage.deleteRun(id);
+    const runs = (await this.storage.listRuns()).map(withDetails);
+    const ids = runs.filter((run) => run.kind === "auto" && run.details.digest === details.digest).map((run) => run.id);
+    if ((await listOpenTabIds()).some((tabId) => ids.includes(tabId)))
+      throw new Error("A tab has that run open, or can go back to it. Close that tab first.");
+    for (const copyId of ids) await this.storage.deleteRun(copyId);
   }
 
   /** Lists the named runs, and the autosaves with other work than the open run's. The newest comes first. */

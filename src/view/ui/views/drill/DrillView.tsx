@@ -5,7 +5,9 @@ import { readDrillLink } from "../../../../drill/drillLink.ts";
 import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import { readOpenCluster } from "../../../controllers/config/openCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { loadDrillTables } from "../../../storage/drillTables.ts";
 import { ClusterFormDialog } from "../../shared/clusterForm/ClusterFormDialog.tsx";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { type AppServices, useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { useHiddenRun } from "../../shared/hooks/useHiddenRun.ts";
 import { withCluster } from "./clusterList.ts";
@@ -34,6 +36,24 @@ function useStageSetup(services: AppServices): ClusterSetup | undefined {
     void readOpenCluster(services).then((current) => setSetup(current?.setup ?? (hasTable ? undefined : {})));
   }, [services]);
   return setup;
+}
+
+function EarlierTables(): ReactNode {
+  const openDrillLink = useViewState((state) => state.openDrillLink);
+  const [tables] = useState(loadDrillTables);
+  if (tables.length === 0) return null;
+  return (
+    <details>
+      <summary className="pad-y-1">Your earlier tables</summary>
+      {tables.map(({ names, fragment }) => (
+        <p key={fragment}>
+          <LinkButton isStandalone onPress={() => openDrillLink(fragment)}>
+            {names.join(" · ")}
+          </LinkButton>
+        </p>
+      ))}
+    </details>
+  );
 }
 
 export default function DrillView(): ReactNode {
@@ -77,7 +97,9 @@ export default function DrillView(): ReactNode {
             drill.setClusters(withCluster([], 0, cluster));
           }}
           onClose={services.store.getState().closeView}
-        />
+        >
+          <EarlierTables />
+        </ClusterFormDialog>
       ) : null}
     </div>
   );

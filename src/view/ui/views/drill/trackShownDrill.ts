@@ -4,6 +4,8 @@
  */
 
 import type { StoreApi } from "zustand/vanilla";
+import { drillLinkFragment } from "../../../../drill/drillLink.ts";
+import { storeDrillTable } from "../../../storage/drillTables.ts";
 import { saveShownDrill } from "../../../storage/shownDrill.ts";
 import { listUserViews } from "../../../store/layout/layers.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
@@ -14,6 +16,22 @@ function isDrillOpen(state: ViewState): boolean {
   return listUserViews(state).includes("drill");
 }
 
+/** Keeps the table's clusters for another visit. A table from a link leaves the former table stored. */
+function trackClusters(viewStore: ViewStore, drillStore: StoreApi<DrillState>): void {
+  let stored: string | undefined;
+  drillStore.subscribe(({ table }, previous) => {
+    if (table === undefined || table === previous.table) return;
+    const clusters = table.value.columns.map(({ name, setup }) => ({ name, setup }));
+    const fragment = drillLinkFragment(clusters);
+    if (fragment === stored) return;
+    const { drillLink, notify } = viewStore.getState();
+    const names = clusters.map(({ name }) => name);
+    if (!storeDrillTable({ names, fragment }, drillLink === undefined ? stored : undefined))
+      notify("This browser cannot save the table. Use Copy link to keep it.");
+    stored = fragment;
+  });
+}
+
 /** Both stores last as long as the page, so the subscriptions never end. */
 export function trackShownDrill(viewStore: ViewStore, drillStore: StoreApi<DrillState>): void {
   const save = (): void => {
@@ -21,6 +39,7 @@ export function trackShownDrill(viewStore: ViewStore, drillStore: StoreApi<Drill
     const isOpen = table !== undefined && isDrillOpen(viewStore.getState());
     saveShownDrill(isOpen ? buildDrillFragment(table.value, searches, selected) : undefined);
   };
+  trackClusters(viewStore, drillStore);
   drillStore.subscribe(save);
   viewStore.subscribe((current, previous) => {
     if (isDrillOpen(current) !== isDrillOpen(previous)) save();

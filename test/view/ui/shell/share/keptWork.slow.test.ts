@@ -19,6 +19,7 @@ import { MAX_AUTOSAVES } from "../../../../../src/view/storage/eviction.ts";
 import { storeLesson } from "../../../../../src/view/storage/lessonStorage.ts";
 import type { StoredRun } from "../../../../../src/view/storage/storedWork.ts";
 import { StorageFullError, WorkStorage } from "../../../../../src/view/storage/workStorage.ts";
+import { storeVectors } from "../../../../../src/view/ui/files/importVectors/storedVectors.ts";
 import { UNLOAD_DELAY_MS } from "../../../../../src/view/ui/files/importVectors/vectorsInUse.ts";
 import { startImportedRun } from "../../../../../src/view/ui/shell/share/importedRun.ts";
 import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";
@@ -52,15 +53,11 @@ async function openPage(profile: Profile, former?: ReturnType<Profile["openTab"]
   const autosave = await saver.storage.getRun(saver.tab);
   if (autosave !== undefined) await openSavedRun(services, autosave, false);
   saver.start();
-  const notices: string[] = [];
-  services.store.subscribe(({ notice }, before) => {
-    if (notice !== undefined && notice !== before.notice) notices.push(`${notice.text} ${notice.offer?.name ?? ""}`);
-  });
+  await saver.autosave();
   return {
     services,
     saver,
     tab,
-    notices,
     readWork: async () => inputsDigest((await session.inputs()).inputs),
     /** Waits for the queue, and for the autosaves that follow its intentions. */
     settle: async () => {
@@ -83,7 +80,19 @@ function readStoredWork({ text }: StoredRun): string {
   return parsed.ok ? inputsDigest(parsed.content.inputs) : text;
 }
 
-const KINDS = ["act", "act", "act", "restart", "actAndRestart", "import", "import", "save", "open", "lesson"] as const;
+const KINDS = [
+  "act",
+  "act",
+  "act",
+  "restart",
+  "actAndRestart",
+  "import",
+  "import",
+  "save",
+  "open",
+  "rename",
+  "lesson",
+] as const;
 const TAB_KINDS = ["reload", "newTab", "closeTab", "fill", "free"] as const;
 
 const anyStep = fc.record({
@@ -95,13 +104,15 @@ const anyStep = fc.record({
 type Step = typeof anyStep extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** How often each kind of loss and refusal has happened, so that the test cannot pass without them. */
-const seen = { limit: 0, space: 0, refusal: 0, leftRun: 0 };
+const seen = { eviction: 0, refusal: 0, leftRun: 0 };
 
 async function checkSteps(profile: Profile, fillerCount: number, steps: readonly Step[]): Promise<void> {
   const storage = await WorkStorage.open(vi.fn());
   const filler = { kind: "auto", name: "", seed: 1, at: seconds(1), actions: 1 } as const;
-  for (let index = 0; index < fillerCount; index += 1)
-    await storage.putAutosave({ ...filler, id: `${index}`, savedAt: index, text: `filler ${index}`.padEnd(900) });
+  for (let index = 0; index < fillerCount; index += 1) {
+    const details = { digest: `${index}`, isOwn: true, description: "" };
+    await storage.putAutosave({ ...filler, id: `${index}`, savedAt: index, text: `filler ${index}`, details });
+  }
   const pages = [await openPage(profile)];
   const defaultWork = inputsDigest(defaultInputs());
   /** The work of each open tab, as of its last action that was saved. */
@@ -122,7 +133,10 @@ async function checkSteps(profile: Profile, fillerCount: number, steps: readonly
     const table = assertDefined(TABLES[choice], "a table");
     if (kind === "act") await act(page);
     if (kind === "restart") await restartRun(services);
-    if (kind === "import") await startImportedRun(services, table, 3);
+    if (kind === "import") {
+      await storeVectors(services, table);
+      await startImportedRun(services, table, 3);
+    }
     if (kind === "fill") profile.quota.limit = choice < 3 ? 0 : profile.quota.measure() + 300 * (choice - 3);
     if (kind === "free") profile.quota.limit = Number.POSITIVE_INFINITY;
     if (kind === "newTab" && pages.length < MAX_TABS) pages.push(await openPage(profile));
@@ -136,9 +150,12 @@ async function checkSteps(profile: Profile, fillerCount: number, steps: readonly
       if (outcome.status === "fulfilled") namedWork.set(name, await page.readWork());
       else expect(outcome.reason).toBeInstanceOf(StorageFullError);
     }
-    if (kind === "open") {
-      const run = (await saver.listOtherRuns()).filter(({ text }) => !text.startsWith("filler"))[choice % 3];
-      if (run !== undefined) await openSavedRun(services, run, true);
+    const listed = (await saver.listOtherRuns()).filter(({ text }) => !text.startsWith("filler"))[choice % 3];
+    if (kind === "open" && listed !== undefined) await openSavedRun(services, listed, true);
+    if (kind === "rename" && listed?.kind === "auto" && profile.quota.limit === Number.POSITIVE_INFINITY) {
+      const name = `Run ${namedWork.size}`;
+      await saver.rename(listed, name);
+      namedWork.set(name, readStoredWork(listed));
     }
     if (kind === "lesson" && (await storage.getTable(table.data.digest)) !== undefined) {
       storeLesson({ id: `${choice}`, text: JSON.stringify(table.data) });
@@ -167,9 +184,10 @@ async function checkSteps(profile: Profile, fillerCount: number, steps: readonly
     const isOpen = pages.includes(page);
     for (const { settle } of pages) await settle();
     const after = await readStorage();
-    const notices = pages.flatMap((open) => open.notices.splice(0)).join("\n");
-    const isRefused = /not being saved.*Keep it as a file/.test(notices);
-    const hasRunOut = /ran out of space/.test(notices);
+    // Only the notice that stays on the screen counts.
+    const { notice, dismissNotice } = page.services.store.getState();
+    dismissNotice();
+    const isRefused = /not being saved/.test(notice?.text ?? "") && notice?.offer?.name === "Download…";
     const storedWork = after.runs.map(readStoredWork);
 
     // The tab's autosave has each completed action, or the page says that it has not.
@@ -189,10 +207,10 @@ async function checkSteps(profile: Profile, fillerCount: number, steps: readonly
       const isUsed = lessonImports.has(digest) || after.runs.some(({ text }) => text.includes(digest));
       if (isUsed) expect(await storage.getTable(digest)).toBeDefined();
     }
-    if (step.kind === "import" && !/is not saved/.test(notices) && !isRefused)
+    if (step.kind === "import" && !/is not saved/.test(notice?.text ?? "") && !isRefused)
       expect(after.imports.map(({ file }) => file)).toContain(`${step.choice}.npy`);
 
-    // Other work goes only if it was continued, or as the oldest autosave, beyond the limit or with a notice.
+    // Other work goes only if it was continued, or as the oldest autosave beyond the limit.
     const isContinued = (candidate: string) => step.kind.startsWith("act") && candidate === savedBefore;
     const isWork = (candidate: string) => candidate !== defaultWork && !isContinued(candidate);
     const gone = before.runs.filter((run) => isWork(readStoredWork(run)) && !storedWork.includes(readStoredWork(run)));
@@ -200,13 +218,13 @@ async function checkSteps(profile: Profile, fillerCount: number, steps: readonly
     // A run that the tab has taken back counted as an autosave until then.
     const autosavedWork = new Set(closed.map(readStoredWork));
     if (before.runs.some((run) => run.id.startsWith("left-") && readStoredWork(run) === work)) autosavedWork.add(work);
-    if (gone.length > 0 && !hasRunOut) expect(autosavedWork.size).toBeGreaterThanOrEqual(MAX_AUTOSAVES);
+    if (gone.length > 0) expect(autosavedWork.size).toBeGreaterThanOrEqual(MAX_AUTOSAVES);
     for (const { savedAt } of gone) expect(closed.filter((run) => run.savedAt < savedAt)).toEqual([]);
 
     // Opening a run again and again adds nothing.
     const left = after.runs.filter(({ id }) => id.startsWith("left-")).map(readStoredWork);
     expect(left).toEqual([...new Set(left)].filter((candidate) => candidate !== defaultWork));
-    if (gone.length > 0) seen[hasRunOut ? "space" : "limit"] += 1;
+    if (gone.length > 0) seen.eviction += 1;
     if (isRefused) seen.refusal += 1;
     if (left.length > 0) seen.leftRun += 1;
   }

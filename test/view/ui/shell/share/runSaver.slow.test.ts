@@ -1,6 +1,7 @@
 // Checks that runs are autosaved, restored exactly, and never overwrite each other.
 import "fake-indexeddb/auto";
 import { IDBFactory } from "fake-indexeddb";
+import { openDB } from "idb";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
@@ -10,14 +11,14 @@ import { dispatchCommand } from "../../../../../src/view/controllers/dispatchCom
 import { builtInToLoadedScenario } from "../../../../../src/view/controllers/lessons/builtInScenario.ts";
 import { leaveLessons, restartRun, startLesson, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";
-import { openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { openRunContent, openSharedRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import {
   AUTOSAVE_INTERVAL_MS,
-  PLAYHEAD_SAVE_DELAY_MS,
   RunSaver,
   type RunSaverPlatform,
 } from "../../../../../src/view/ui/shell/share/runSaver.ts";
 import { contentOf } from "../../../../released/storedRuns.ts";
+import { createProfile } from "../../../../support/browserStorage.ts";
 import { captureRun } from "../../../../support/captureRun.ts";
 import { aDrillResult } from "../../../../support/drillResults.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
@@ -176,6 +177,51 @@ describe("RunSaver", () => {
     expect(await saver.listOtherRuns()).toMatchObject([{ kind: "named", name: "Kept" }]);
   });
 
+  it("deletes an autosave with its copies from an earlier release, but not while a tab has it", async () => {
+    const profile = createProfile();
+    onTestFinished(profile.close);
+    const page = await createHeadlessPage();
+    const tab = profile.openTab();
+    const first = await RunSaver.open(page, false, tab);
+    await crash(page);
+    await first.autosave();
+    const database = await openDB("replicascope");
+    await database.put("runs", { ...(await first.storage.getRun(first.tab)), id: "copy", details: undefined });
+    const second = await RunSaver.open(await createHeadlessPage(), false, profile.openTab());
+    const [run, ...others] = await second.listOtherRuns();
+    if (run === undefined) throw new Error("the run was to be listed");
+    expect(others).toEqual([]);
+    await expect(second.delete(run)).rejects.toThrow("A tab has that run open");
+    tab.close();
+    await second.delete(run);
+    expect(await second.storage.listRuns()).toEqual([]);
+  });
+
+  it("keeps no copy of a link's run that was only watched", async () => {
+    const sender = await createHeadlessPage();
+    await crash(sender);
+    const page = await createHeadlessPage();
+    const saver = await RunSaver.open(page, false, aTab());
+    await openSharedRun(page, await captureRun(sender), true);
+    await saver.autosave();
+    await restartRun(page);
+    await saver.autosave();
+    expect(await saver.storage.listRuns()).toMatchObject([{ id: saver.tab, actions: 0 }]);
+  });
+
+  it("saves a run that was replaced before autosaves had started", async () => {
+    const page = await createHeadlessPage();
+    await crash(page);
+    await restartRun(page);
+    const saver = await RunSaver.open(page, false, aTab());
+    vi.stubGlobal("document", new EventTarget());
+    vi.stubGlobal("addEventListener", vi.fn());
+    saver.start();
+    onTestFinished(() => saver.stop());
+    await saver.autosave();
+    expect(await listDescriptions(saver)).toEqual(["3 replicas, Quorum, products. Killed r1, at 2.000 s."]);
+  });
+
   it("asks before the page is left only while an action is not saved", async () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, false, aTab());
@@ -218,7 +264,7 @@ describe("RunSaver", () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
     saver.start();
-    await vi.advanceTimersByTimeAsync(PLAYHEAD_SAVE_DELAY_MS + 2 * AUTOSAVE_INTERVAL_MS);
+    await vi.advanceTimersByTimeAsync(2 * AUTOSAVE_INTERVAL_MS);
     leaveTab();
     expect(autosave).toHaveBeenCalledTimes(4);
     // This starts a save that finishes only after the stop.

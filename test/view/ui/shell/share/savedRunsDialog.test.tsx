@@ -47,10 +47,19 @@ it("starts one new run with a stored import, and has saved that run when the dia
   expect(session.opened).toMatchObject([{ inputs: { config: { workload: { dataset: table.data } } } }]);
 });
 
+it("saves once on a double click, and again under another name", async () => {
+  const { user, storage } = await renderWithImport();
+  const putNamedRun = vi.spyOn(storage, "putNamedRun");
+  await user.dblClick(screen.getByRole("button", { name: "Save" }));
+  await user.type(screen.getByLabelText("Save the current run as"), " again{Enter}");
+  await screen.findByRole("button", { name: /^Open Seed \d+ again$/ });
+  expect(putNamedRun).toHaveBeenCalledTimes(2);
+});
+
 it("offers a file if a run cannot be saved", async () => {
   const { user, storage } = await renderWithImport();
   vi.spyOn(storage, "putNamedRun").mockRejectedValue(new Error("This browser has no space left."));
   await user.click(screen.getByRole("button", { name: "Save" }));
   expect(await screen.findByText("This browser has no space left.")).toBeVisible();
-  expect(screen.getByRole("button", { name: "Keep this run as a file…" })).toBeVisible();
+  expect(screen.getByRole("button", { name: "Download this run…" })).toBeVisible();
 });

@@ -1,10 +1,13 @@
 // What the drill's link and a reload carry, and what a search says while it waits.
-import { act, screen } from "@testing-library/react";
+import { act, cleanup, render, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { drillLinkFragment, type LinkedCluster } from "../../../../../src/drill/drillLink.ts";
+import { loadDrillTables } from "../../../../../src/view/storage/drillTables.ts";
 import { loadShownDrill } from "../../../../../src/view/storage/shownDrill.ts";
+import { AppContext } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import DrillView from "../../../../../src/view/ui/views/drill/DrillView.tsx";
 import { getDrillSession } from "../../../../../src/view/ui/views/drill/drillSession.ts";
+import { connectRun } from "../../../../support/connectRun.ts";
 import { createWorkers } from "../../../../support/drillWorkers.ts";
 import { renderPart } from "../../../../support/renderPart.tsx";
 
@@ -26,6 +29,23 @@ it("puts the selected cell in the copied link, and keeps it for a reload", async
   expect(loadShownDrill()).toBe(fragment);
   await user.click(screen.getByRole("button", { name: "Copy link" }));
   expect(new URL(await navigator.clipboard.readText()).hash).toBe(`#${fragment}`);
+});
+
+it("offers the table again on a later visit, also after a link has replaced it", async () => {
+  const { services, store, session, user } = await renderCompleteDrill();
+  act(() => getDrillSession(services).setClusters([{ ...QUORUM, name: "Production" }]));
+  act(() => store.getState().openDrillLink(drillLinkFragment([{ ...QUORUM, name: "From a link" }])));
+  expect(loadDrillTables().map(({ names }) => names)).toEqual([["From a link"], ["Production"]]);
+  cleanup();
+  const later = { ...services, ...connectRun(session) };
+  render(
+    <AppContext value={later}>
+      <DrillView />
+    </AppContext>,
+  );
+  await user.click(await screen.findByText("Your earlier tables"));
+  await user.click(screen.getByRole("button", { name: "Production" }));
+  expect(getDrillSession(later).store.getState().table?.value.columns).toMatchObject([{ name: "Production" }]);
 });
 
 it("says what a search has ruled out, also after it is cancelled", async () => {
