@@ -104,7 +104,7 @@ function waitForState(store: ViewStore, isMet: (state: ViewState) => boolean): P
 async function scheduleAutosave(services: AppServices, isNewTab: boolean): Promise<void> {
   const hasActed = ({ undoRuns }: ViewState): boolean => undoRuns.length > 0;
   const warnIfUnsaved = (event: Event): void => {
-    if (hasActed(services.store.getState())) event.preventDefault();
+    if (services.intentions.isBusy || hasActed(services.store.getState())) event.preventDefault();
   };
   // A frame has no autosave.
   if (window.self === window.top) addEventListener("beforeunload", warnIfUnsaved);

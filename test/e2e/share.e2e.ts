@@ -334,7 +334,7 @@ test("a run is saved under a name, renamed, opened and deleted", async ({ still:
   await dialog.getByRole("button", { name: "Rename For Monday" }).click();
   await dialog.getByLabel("New name for For Monday").fill("For Tuesday");
   await dialog.getByRole("button", { name: "Rename", exact: true }).click();
-  await expect(dialog.getByText("For Tuesday")).toBeVisible();
+  await expect(dialog.getByText("For Tuesday", { exact: true })).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.keyboard.press("r");

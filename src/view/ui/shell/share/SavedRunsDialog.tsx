@@ -18,6 +18,7 @@ import { openSavedRun } from "./openSavedRun.ts";
 import { hasName, titleRun } from "./runDetails.ts";
 import { describeStorageUnavailable, getRunSaver } from "./runSaver.ts";
 import { type Change, formatSaveTime, StoredVectorsList } from "./StoredVectorsList.tsx";
+import "./share.css";
 
 const MAX_NAME_LENGTH = 60;
 
@@ -144,7 +145,7 @@ export default function SavedRunsDialog() {
       {last === undefined ? null : (
         <Button kind="main" onClick={() => openRun(last)}>
           <Play size={16} aria-hidden="true" />
-          <span className="wrap-anywhere">Continue the last run: {titleRun(last)}</span>
+          <span className="last-run pad-y-1 wrap-anywhere">Continue the last run: {titleRun(last)}</span>
         </Button>
       )}
       {refusal === undefined ? <SaveForm change={change} /> : null}

@@ -1,6 +1,7 @@
 /** Says what a stored run is, and whether the user has made it their own. */
 
 import { plural } from "../../../../base/formatText.ts";
+import { formatClock } from "../../../../base/formatTime.ts";
 import { createHash, feedText, hashText } from "../../../../base/hash.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { parseRunDocument } from "../../../../data/link/runDocument.ts";
@@ -27,6 +28,8 @@ function describeLastAction({ config, commands }: RunInputs): string {
   const last = commands.findLast(toUserCommand);
   const command = last && toUserCommand(last);
   if (last === undefined || command === undefined) return "";
+  // The mode is in the description already, and the sentence about it is long.
+  if (command.kind === "setMode") return `Switched the mode, at ${formatClock(last.at)}.`;
   const isSharded = config.shards !== undefined;
   const describe = (): string => `${formatBranchName(command, last.at, { leaderships: [], isSharded })}.`;
   // The names on the screen belong to the open run, which may be another.
@@ -53,12 +56,17 @@ function describeInputs(inputs: RunInputs): string {
 export const sharedInputs = new WeakMap<ViewStore, RunInputs>();
 
 /** A run is unchanged if it is the default run, or one of the `given` runs of a lesson, file or link. */
-export function deriveRunDetails({ inputs, branches }: RunContent, given: readonly RunInputs[] = []): RunDetails {
+export function deriveRunDetails(
+  { inputs, branches }: RunContent,
+  given: readonly (RunInputs | undefined)[] = [],
+): RunDetails {
   const openDigest = inputsDigest(inputs);
   const hash = createHash();
   feedText(hash, openDigest);
   for (const branch of branches) feedText(hash, inputsDigest(branch.inputs));
-  const isUnchanged = [createRunInputs(firstPageRun(FIRST_SEED)), ...given].map(inputsDigest).includes(openDigest);
+  const isUnchanged = [createRunInputs(firstPageRun(FIRST_SEED)), ...given].some(
+    (other) => other?.commands.length === inputs.commands.length && inputsDigest(other) === openDigest,
+  );
   return { digest: hashText(hash), isOwn: branches.length > 0 || !isUnchanged, description: describeInputs(inputs) };
 }
 

@@ -96,6 +96,8 @@ export class RunSaver {
   #written: WrittenAutosave | undefined;
   /** The frame and the view state at the start of the last autosave. */
   #captured: { readonly frame: Frame; readonly state: ViewState } | undefined;
+  /** The last capture of the present work, whose details need not be computed again. */
+  #capturedRun: DetailedRun | undefined;
   /** The view state of the last autosave that succeeded. */
   #savedState: ViewState | undefined;
   /** The dataset of the last autosave, whose vectors have been stored. */
@@ -163,13 +165,10 @@ export class RunSaver {
     document.addEventListener("visibilitychange", rewrite, { signal });
     const warnIfUnsaved = (event: Event): void => {
       const state = store.getState();
-      if (state.undoRuns.length > 0 && isSavable(state) && !hasSameWork(state, this.#savedState))
-        event.preventDefault();
+      const isUnsaved = state.undoRuns.length > 0 && isSavable(state) && !hasSameWork(state, this.#savedState);
+      if (isUnsaved || state.hasBacklog) event.preventDefault();
     };
     addEventListener("beforeunload", warnIfUnsaved, { signal });
-    // The user may have replaced a run while this script was loading.
-    for (const { inputs, at, siblings, scenario } of store.getState().undoRuns)
-      if (siblings) void this.saveOtherRun({ ...createPausedRunContent(inputs, at), branches: siblings }, scenario);
     this.#schedule(0);
   }
 
@@ -207,7 +206,7 @@ export class RunSaver {
     this.#failure = undefined;
   }
 
-  #toAutosave(id: string, content: RunContent, scenario: LoadedScenario | undefined): DetailedRun {
+  #toAutosave(id: string, content: RunContent, scenario?: LoadedScenario, earlier?: DetailedRun): DetailedRun {
     const { config, commands } = content.inputs;
     const given = [scenario?.isChanged ? undefined : scenario?.inputs, sharedInputs.get(this.#services.store)];
     return {
@@ -219,10 +218,7 @@ export class RunSaver {
       at: content.moment.at,
       actions: commands.length,
       text: serializeRunDocument(content),
-      details: deriveRunDetails(
-        content,
-        given.filter((inputs) => inputs !== undefined),
-      ),
+      details: earlier?.actions === commands.length ? earlier.details : deriveRunDetails(content, given),
     };
   }
 
@@ -231,10 +227,17 @@ export class RunSaver {
     const { frames, store } = this.#services;
     const [frame, state, id] = [frames.latest, store.getState(), this.#tab];
     if (frame === undefined || frame.loadProgress !== undefined || !isSavable(state)) return;
+    // The user may have replaced a run while this script was loading.
+    for (const { inputs, at, siblings, scenario } of this.#captured === undefined ? state.undoRuns : [])
+      if (siblings) void this.saveOtherRun({ ...createPausedRunContent(inputs, at), branches: siblings }, scenario);
+    if (!hasSameWork(state, this.#captured?.state)) this.#capturedRun = undefined;
     this.#captured = { frame, state };
     try {
       const content = await this.#readOpenRun();
-      const run = this.#toAutosave(id, content, state.scenario);
+      // The action that has come in between is followed by a capture of its own.
+      if (!hasSameWork(store.getState(), state)) return;
+      const run = this.#toAutosave(id, content, state.scenario, this.#capturedRun);
+      this.#capturedRun = run;
       this.#enqueue(run, async () => {
         await this.#write(run, listBranchIds(state));
         this.#savedState = state;
