@@ -16,7 +16,7 @@ export const MAX_UNUSED_IMPORTS = 5;
 export interface Inventory {
   readonly runs: readonly StoredRun[];
   readonly imports: readonly StoredImport[];
-  /** The ids of the runs that must stay: those of open tabs, and those that are being saved. */
+  /** The ids of the runs that must stay, because a tab has them open or they are being saved. */
   readonly keptIds: ReadonlySet<string>;
   /** The scenario files of the user's lessons. */
   readonly lessonTexts: readonly string[];

@@ -204,6 +204,7 @@ export class RunSaver {
     await this.#writes;
     // Opening a run clears a warning, so the next failure must repeat it.
     this.#failure = undefined;
+    this.#dataset = undefined;
   }
 
   #toAutosave(id: string, content: RunContent, scenario?: LoadedScenario, earlier?: DetailedRun): DetailedRun {

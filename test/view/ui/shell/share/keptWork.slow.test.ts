@@ -256,6 +256,6 @@ it("keeps the user's work through any steps", async () => {
       }
     },
   );
-  await fc.assert(property, { seed: 47, numRuns: caseCount(300, 15), endOnFailure: true });
+  await fc.assert(property, { seed: 47, numRuns: caseCount(300, 30), endOnFailure: true });
   for (const count of Object.values(seen)) expect(count).toBeGreaterThan(0);
 });
