@@ -21,6 +21,9 @@ afterEach(() => {
   cleanup();
   // The page keeps its open view in the address.
   history.replaceState(null, "", location.pathname);
+  // The next test would be offered this test's drafts.
+  localStorage.clear();
+  sessionStorage.clear();
 });
 
 // Ignore the live region in text queries, because it duplicates the narration at unpredictable times.
