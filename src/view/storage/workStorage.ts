@@ -98,7 +98,7 @@ export class WorkStorage {
           database.createObjectStore("imports", { keyPath: "digest" });
           database.createObjectStore("tables", { keyPath: "data.digest" });
         },
-        blocked: () => notify("Saving waits for a tab with an older Replicascope. Close or reload that tab."),
+        blocked: () => notify("Another tab has an older Replicascope open. Close or reload it to save runs here."),
         // Close the connection so that another tab can upgrade or delete the database.
         blocking: (_current, _blocked, { target }) => target instanceof IDBDatabase && target.close(),
       }),
@@ -130,7 +130,7 @@ export class WorkStorage {
     });
   }
 
-  /** Stores a run that is never evicted, unless an equal run has that name already. */
+  /** Stores a run that is never evicted. It replaces an identical run of the same name. */
   putNamedRun(run: StoredRun): Promise<void> {
     const isEqual = ({ kind, name, text }: StoredRun): boolean =>
       kind === "named" && name === run.name && text === run.text;

@@ -47,7 +47,7 @@ function showStep(turn: Turn, progress: LessonProgress): Promise<void> {
   const { store } = turn;
   store.getState().showLessonStep(progress);
   if (progress.step === "over" && !saveCompletedLesson(store.getState().scenario?.name ?? "", formatGuesses(progress)))
-    store.getState().notify("This browser could not save that you have finished the lesson.");
+    store.getState().notify("This browser could not mark the lesson as done.");
   return moveRun(turn, progress);
 }
 

@@ -29,7 +29,7 @@ export interface LoadedScenario {
   readonly olderEnd?: RunMoment | undefined;
   /** Present only in a run that was opened from the failover drill. */
   readonly drillResult?: DrillResult | undefined;
-  /** Set if `inputs` are no longer those of the file or lesson, because the user has resized the cluster. */
+  /** Set if the user has resized the cluster, so that `inputs` differ from the file or lesson. */
   readonly isChanged?: true;
   /** The lesson that the user suspended to open this scenario, and the progress to resume from. */
   readonly suspendedLesson?: { readonly scenario: LoadedScenario; readonly progress: LessonProgress } | undefined;

@@ -18,7 +18,6 @@ import { openSavedRun } from "./openSavedRun.ts";
 import { hasName, titleRun } from "./runDetails.ts";
 import { describeStorageUnavailable, getRunSaver } from "./runSaver.ts";
 import { type Change, formatSaveTime, StoredVectorsList } from "./StoredVectorsList.tsx";
-import "./share.css";
 
 const MAX_NAME_LENGTH = 60;
 
@@ -143,9 +142,9 @@ export default function SavedRunsDialog() {
   return (
     <DialogFrame title="Save or open" description={refusal ?? saveError ?? AUTOSAVE_NOTE} wide>
       {last === undefined ? null : (
-        <Button kind="main" onClick={() => openRun(last)}>
+        <Button kind="main" className="long-label" onClick={() => openRun(last)}>
           <Play size={16} aria-hidden="true" />
-          <span className="last-run pad-y-1 wrap-anywhere">Continue the last run: {titleRun(last)}</span>
+          Continue the last run: {titleRun(last)}
         </Button>
       )}
       {refusal === undefined ? <SaveForm change={change} /> : null}

@@ -68,8 +68,8 @@ export function StoredVectorsList({ imports, change }: StoredVectorsListProps) {
   return (
     <Section title="Imported vectors">
       <p className="note">
-        Each stays while a saved run or lesson uses it, and so do the last {MAX_UNUSED_IMPORTS} others. If you delete
-        one, its runs will ask for the file again.
+        An import is kept while a saved run or lesson uses it. The last {MAX_UNUSED_IMPORTS} unused imports are kept
+        too. If you delete an import, its runs will ask for the file again.
       </p>
       <ul className="border-above" aria-label="Imported vectors">
         {imports.map((stored) => (

@@ -97,7 +97,7 @@ export function DrillResults({ progress, searches, offeredSetup, onOfferAnswered
             The stage has a different cluster: {nameSetup(offeredSetup)}, {describeSetupSize(offeredSetup)}.
           </p>
           <Button onClick={() => drill.requestColumn((index) => acceptOffer(index, offeredSetup))}>Add it</Button>
-          <Button className="drill-replace" onClick={() => acceptOffer(0, offeredSetup)}>
+          <Button className="long-label" onClick={() => acceptOffer(0, offeredSetup)}>
             Replace “{columns[0]?.name}”
           </Button>
           <Button kind="quiet" onClick={onOfferAnswered}>

@@ -25,7 +25,7 @@ export function FullTableDialog({ columns }: { readonly columns: readonly DrillC
       onClose={close}
     >
       {columns.map(({ name }, index) => (
-        <Button key={name} className="drill-replace" onClick={() => replace(index)}>
+        <Button key={name} className="long-label" onClick={() => replace(index)}>
           Replace “{name}”
         </Button>
       ))}

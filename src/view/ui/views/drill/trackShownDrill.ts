@@ -4,7 +4,9 @@
  */
 
 import type { StoreApi } from "zustand/vanilla";
+import { deepEqual } from "../../../../base/equality.ts";
 import { drillLinkFragment } from "../../../../drill/drillLink.ts";
+import type { DrillCluster } from "../../../../drill/drillTypes.ts";
 import { storeDrillTable } from "../../../storage/drillTables.ts";
 import { saveShownDrill } from "../../../storage/shownDrill.ts";
 import { listUserViews } from "../../../store/layout/layers.ts";
@@ -16,14 +18,18 @@ function isDrillOpen(state: ViewState): boolean {
   return listUserViews(state).includes("drill");
 }
 
+function listClusters(table: DrillState["table"]): readonly DrillCluster[] {
+  return table?.value.columns.map(({ name, setup }) => ({ name, setup })) ?? [];
+}
+
 /** Keeps the table's clusters for another visit. A table from a link leaves the former table stored. */
 function trackClusters(viewStore: ViewStore, drillStore: StoreApi<DrillState>): void {
   let stored: string | undefined;
   drillStore.subscribe(({ table }, previous) => {
-    if (table === undefined || table === previous.table) return;
-    const clusters = table.value.columns.map(({ name, setup }) => ({ name, setup }));
+    // The table changes with every result, but its clusters rarely do.
+    const clusters = listClusters(table);
+    if (deepEqual(clusters, listClusters(previous.table))) return;
     const fragment = drillLinkFragment(clusters);
-    if (fragment === stored) return;
     const { drillLink, notify } = viewStore.getState();
     const names = clusters.map(({ name }) => name);
     if (!storeDrillTable({ names, fragment }, drillLink === undefined ? stored : undefined))
