@@ -449,15 +449,16 @@ export async function openRanks(page: Page): Promise<Locator> {
 
 /**
  * Presses `key` if a lesson is still playing up to its next stop. The check and the press are atomic, because a press
- * just after the run arrives would skip that stop.
+ * just after the run arrives would skip that stop. Returns true if it has pressed the key.
  */
-export async function skipAhead(page: Page, key: "Enter" | "PageDown"): Promise<void> {
-  await page.evaluate((pressed) => {
+export async function skipAhead(page: Page, key: "Enter" | "PageDown"): Promise<boolean> {
+  return await page.evaluate((pressed) => {
     const buttons = [...document.querySelectorAll("button")];
-    if (!buttons.some(({ textContent }) => /^Skip (ahead|to the )/.test(textContent ?? ""))) return;
+    if (!buttons.some(({ textContent }) => /^Skip (ahead|to the )/.test(textContent ?? ""))) return false;
     document.activeElement?.dispatchEvent(
       new KeyboardEvent("keydown", { key: pressed, bubbles: true, cancelable: true }),
     );
+    return true;
   }, key);
 }
 

@@ -7,8 +7,10 @@ import { expect } from "./fixtures.ts";
 export async function playUntil(page: Page, goal: Locator): Promise<void> {
   const onwards = page.getByRole("button", { name: /^(Next|Just watch)$/ });
   for (;;) {
+    // A second press would wait behind the first, and then go past the stop.
+    let hasSkipped = false;
     await expect(async () => {
-      await skipAhead(page, "Enter");
+      if (!hasSkipped) hasSkipped = await skipAhead(page, "Enter");
       expect(await onwards.or(goal).count()).toBeGreaterThan(0);
     }).toPass();
     if (await goal.isVisible()) return;
