@@ -110,6 +110,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "drawing/figures": [],
   "drawing/productImages": [],
   "drawing/following": ["drawing/figures", "drawing/productImages"],
+  "drawing/vectors": ["drawing/figures"],
   "drawing/messageDiagram": ["drawing/figures"],
   "drawing/timeAxis": [],
   "files/imageExport": ["drawing/figures"],
@@ -137,6 +138,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "views/cluster/stage": [
     "drawing/figures",
     "drawing/following",
+    "drawing/vectors",
     "drawing/productImages",
     "teaching/lessons",
     "views/cluster/gestures",
@@ -155,17 +157,18 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "views/spacetime": ["drawing/figures", "drawing/messageDiagram", "files/imageExport", "views/parts/compactCluster"],
   "views/map": [
     "drawing/figures",
+    "drawing/vectors",
     "drawing/productImages",
     "teaching/lessons",
     "views/parts/search",
     "views/parts/compactCluster",
   ],
-  "views/map/shardMap": ["views/cluster/shards", "views/parts/compactCluster", "views/map"],
+  "views/map/shardMap": ["drawing/vectors", "views/cluster/shards", "views/parts/compactCluster", "views/map"],
   "views/load": ["teaching/remedies", "views/parts/diagramFrame"],
   "views/backups": ["views/parts/diagramFrame"],
   "views/ring": ["views/parts/diagramFrame"],
   "views/conflicts": ["drawing/figures", "drawing/productImages", "views/parts/compactCluster"],
-  "views/compare": ["drawing/figures"],
+  "views/compare": ["drawing/figures", "drawing/vectors"],
   "views/drill": ["shared/clusterForm", "files/scenarios"],
   views: ["views/logs", "views/history", "views/load", "views/backups", "views/ring"],
   "shell/regions": [],
@@ -257,8 +260,8 @@ const innerFolders = ["views/logs/editor", "views/logs/prediction", "views/space
 function uiLayer(path: string, imported: readonly string[]): Layer {
   // Forms are an edge: what users type is checked there with a schema.
   const packages = [...pagePackages, "zod", "uqr"];
-  // The map is the only part of the interface that starts workers of its own.
-  if (path === `${ui}/views/map`) packages.push("comlink");
+  // Laying out vectors is the only part of the interface that has workers of its own.
+  if (path === `${ui}/drawing/vectors`) packages.push("comlink");
   // The diagram's slides are saved as a zip file.
   if (path === `${ui}/views/spacetime`) packages.push("fflate");
   // The drill remembers its trials.

@@ -31,6 +31,7 @@ export function openComparison(request: ComparisonRequest): RunComparison {
     advance: () => connection.call((thread) => thread.advance()),
     choose: (columns) => connection.call((thread) => thread.choose(columns)),
     pictures: (at, motion) => connection.call((thread) => thread.pictures(at, motion)),
+    points: (column, question) => connection.call((thread) => thread.points(column, question)),
     close: () => connection.end("closed", "the comparison was closed"),
   };
 }

@@ -1,18 +1,9 @@
 /** The worker side of a comparison. Simulates the runs in time slices and serves their frames for any point in time. */
 import { expose } from "comlink";
-import type { Micros } from "../base/units.ts";
 import { datasetByName } from "../data/datasets/dataset.ts";
 import { type LoadedTable, registerLoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { RunComparer } from "../model/history/compareRuns.ts";
-import type {
-  ComparedRun,
-  ComparedSettings,
-  ComparisonPlayback,
-  ComparisonProgress,
-  ComparisonRequest,
-  PerColumn,
-} from "../model/protocol/comparison.ts";
-import type { Frame } from "../model/protocol/frame.ts";
+import type { ComparisonRequest, RunComparison } from "../model/protocol/comparison.ts";
 import { installFastestKernel } from "./kernel.ts";
 import { type RealClock, systemClock } from "./realClock.ts";
 
@@ -27,11 +18,7 @@ export interface CompareStart {
   readonly tables: readonly LoadedTable[];
 }
 
-export interface CompareApi {
-  advance(): Promise<ComparisonProgress>;
-  choose(columns: readonly ComparedSettings[]): Promise<PerColumn<ComparedRun>>;
-  pictures(at: Micros, motion: ComparisonPlayback): Promise<PerColumn<Frame>>;
-}
+export type CompareApi = Omit<RunComparison, "close">;
 
 export function createCompareApi(request: ComparisonRequest, clock: RealClock = systemClock): CompareApi {
   const comparer = new RunComparer(request, datasetByName);
@@ -43,6 +30,7 @@ export function createCompareApi(request: ComparisonRequest, clock: RealClock = 
     },
     choose: async (columns) => comparer.choose(columns),
     pictures: async (at, motion) => comparer.pictures(at, motion),
+    points: async (column, question) => comparer.points(column, question),
   };
 }
 

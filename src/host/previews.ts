@@ -7,6 +7,7 @@ import type { Micros } from "../base/units.ts";
 import { capturePosition, getShard, type RunPosition, throttleCheck } from "../model/cluster/run.ts";
 import { buildFrame } from "../model/observers/buildFrame.ts";
 import { listItemCopies } from "../model/observers/replication/itemCopies.ts";
+import { PointSampler } from "../model/observers/replication/itemMarks.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
 import type { Frame } from "../model/protocol/frame.ts";
@@ -70,6 +71,8 @@ async function createHistoryQueries(
   const createNavigator = () => new RunNavigator(inputs, dataset, clock);
   // A long list or search takes several queries, each of which continues the same work.
   const lister = createNavigator();
+  const getState = async () =>
+    getShard(position.localRun ?? (await replayInSlices(request, clock)).replay.run, shard).state;
   const fullChronicle = span && (await createNavigator().chronicle(span, position, runId, shard));
   return {
     chronicle: async (requestedSpan) =>
@@ -77,8 +80,8 @@ async function createHistoryQueries(
         ? fullChronicle
         : await createNavigator().chronicle(requestedSpan, position, runId, shard),
     itemHistory: async (id) => (await createNavigator().diagrams()).itemHistory(id, position),
-    itemCopies: async (id) =>
-      listItemCopies(getShard(position.localRun ?? (await replayInSlices(request, clock)).replay.run, shard).state, id),
+    itemCopies: async (id) => listItemCopies(await getState(), id),
+    points: async (question) => new PointSampler().read(await getState(), question),
     writeList: (question) => lister.writeList(question, position),
     causes: (event, isNew) => lister.causes(event, position.at, isNew),
     load: async () => (await createNavigator().diagrams()).load(position),

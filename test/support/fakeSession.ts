@@ -311,6 +311,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
       comparison: await this.answers.search(query, k),
       paths: this.searchPathNow === undefined ? [] : [this.searchPathNow],
     }),
+    points: async () => ({ ...this.holdingsNow, replicas: [], itemCount: 0, isSampled: false }),
     holdings: async (known) => {
       this.holdingsAsked.push(known);
       return this.holdingsNow;

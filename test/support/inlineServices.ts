@@ -59,13 +59,13 @@ const compareInline: OpenComparison = (order) => {
   const key = JSON.stringify(order);
   const api = comparisons.get(key) ?? createCompareApi(order);
   comparisons.set(key, api);
-  const { advance, pictures } = api;
+  const { advance, pictures, points } = api;
   const choose: typeof api.choose = (columns) => {
     comparisons.delete(key);
     return api.choose(columns);
   };
   const pause = () => new Promise((resolve) => setTimeout(resolve));
-  return { advance: () => pause().then(advance), choose, pictures, close: () => undefined };
+  return { advance: () => pause().then(advance), choose, pictures, points, close: () => undefined };
 };
 
 export const inlineServices = {

@@ -18,12 +18,12 @@ import { describeReceiptOutcome } from "../../src/view/narration/writes/writeRec
 import { markResults } from "../../src/view/store/search/markedResults.ts";
 import { selectTimelineMarks } from "../../src/view/store/timeline/timelineMarks.ts";
 import { selectLossFigures } from "../../src/view/store/writes/lostWrites.ts";
+import { MapModel } from "../../src/view/ui/drawing/vectors/mapModel.ts";
 import { MarkerLayer } from "../../src/view/ui/shell/timeline/markerLayer.ts";
 import { describeLosses } from "../../src/view/ui/shell/writeList/writeListText.ts";
 import { labelOperation } from "../../src/view/ui/views/history/historyText.ts";
 import { ITEM_STATE_LABELS } from "../../src/view/ui/views/map/itemStateIcons.ts";
 import { describeReplicaGaps } from "../../src/view/ui/views/map/itemStateText.ts";
-import { MapModel } from "../../src/view/ui/views/map/mapModel.ts";
 import { type ItemWalk, PRODUCT } from "./itemWalk.ts";
 
 function readMarkers({ store }: ItemWalk): readonly string[] {

@@ -8,6 +8,7 @@ import { currentClusterConfig } from "../cluster/membership.ts";
 import { type Run, throttleCheck } from "../cluster/run.ts";
 import { buildFrame } from "../observers/buildFrame.ts";
 import { MINIMAL_MONITORING, monitorOf } from "../observers/monitor.ts";
+import { PointSampler } from "../observers/replication/itemMarks.ts";
 import type {
   ComparedRun,
   ComparedSettings,
@@ -18,6 +19,7 @@ import type {
 } from "../protocol/comparison.ts";
 import type { DatasetContent, DatasetName } from "../protocol/dataset.ts";
 import type { Frame } from "../protocol/frame.ts";
+import type { ItemPoints, PointsQuestion } from "../protocol/replication/itemPoints.ts";
 import { selectUpToLastMessage } from "../protocol/runInputs.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { ReplayAdapter } from "./adaptReplay.ts";
@@ -31,6 +33,7 @@ import { createRun } from "./replay.ts";
 /** Shows a computed run at any time: replays the run from a checkpoint, or from the time that was shown last. */
 class RunViewer {
   readonly #timeline: Timeline;
+  readonly #sampler = new PointSampler();
   #cachedRun: Run | undefined;
 
   constructor(timeline: Timeline) {
@@ -55,6 +58,10 @@ class RunViewer {
     // The small view of a compared run needs no events or receipts, so avoid sending their embeddings to another
     // thread.
     return { ...frame, events: [], receipts: [] };
+  }
+
+  readPoints(question: PointsQuestion): ItemPoints | undefined {
+    return this.#cachedRun && this.#sampler.read(this.#cachedRun.state, question);
   }
 }
 
@@ -146,6 +153,11 @@ export class RunComparer {
     return (this.#candidates ?? []).map(({ key }, position) =>
       this.#finishedRuns.get(key)?.viewer.frameAt(at, this.#request, position + 1, playback),
     );
+  }
+
+  /** The items of the run in `column`, at the time of its last picture. */
+  points(column: number, question: PointsQuestion): ItemPoints | undefined {
+    return this.#finishedRuns.get(this.#candidates?.[column]?.key ?? "")?.viewer.readPoints(question);
   }
 
   /** Virtual time that the runs of the current columns need in all, and the part of it that is computed. */

@@ -11,6 +11,7 @@ import type { ClusterConfig, ReplicationMode } from "./config/config.ts";
 import type { UntargetedCommand } from "./faults/faultTable.ts";
 import type { Frame } from "./frame.ts";
 import type { IgnoredCommand } from "./ignoredCommands.ts";
+import type { ItemPoints, PointsQuestion } from "./replication/itemPoints.ts";
 import { defaultQuorumSize } from "./replication/quorumSizes.ts";
 import type { ClientFigures } from "./report.ts";
 import type { RunInputs } from "./session.ts";
@@ -181,6 +182,8 @@ export interface RunComparison {
   /** Changes the columns' settings, and resolves to the results known so far. No run is computed twice. */
   choose(columns: readonly ComparedSettings[]): Promise<PerColumn<ComparedRun>>;
   pictures(at: Micros, playback: ComparisonPlayback): Promise<PerColumn<Frame>>;
+  /** The items of the run in `column`, at the time of its last picture. */
+  points(column: number, question: PointsQuestion): Promise<ItemPoints | undefined>;
   /** Ends the comparison and its thread. */
   close(): void;
 }

@@ -5,6 +5,7 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
+import type { ReplicaRecord } from "../../cluster/world.ts";
 import { mergeVersion } from "../../leaderless/conflictResolution.ts";
 import { linkKey } from "../../network/network.ts";
 import type { Command } from "../../protocol/commands.ts";
@@ -50,6 +51,16 @@ export function keepConcurrent(versions: readonly ConcurrentVersion[]): readonly
   const noVersions: readonly StoredVersion[] = [];
   const stay = versions.reduce((merged, { stored }) => mergeVersion(merged, stored, "siblings"), noVersions);
   return stay.flatMap((stored) => versions.find((version) => version.stored === stored) ?? []);
+}
+
+/** True if `replica` has one of several versions of the item `id`, none of which replaces another. */
+export function holdsConcurrentVersion({ replicas }: ClusterView, replica: ReplicaRecord, id: string): boolean {
+  const versionsOn = ({ disk }: ReplicaRecord) => disk.leaderlessDisk?.versions.get(id) ?? [];
+  if (versionsOn(replica).length === 0) return false;
+  const concurrent = keepConcurrent(
+    [replica, ...replicas].flatMap(versionsOn).map((stored) => ({ stored, heldBy: [] })),
+  );
+  return concurrent.length > 1 && concurrent.some(({ stored }) => versionsOn(replica).includes(stored));
 }
 
 /** An item with conflicting versions, and the two texts that differ most. */

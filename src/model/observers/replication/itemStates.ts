@@ -19,7 +19,6 @@ import {
   type ItemUpdates,
   type KnownItems,
   REPLICA_ITEM_STATES,
-  type ReplicaHoldings,
   type ReplicaItemState,
   type ShardedItems,
 } from "../../protocol/replication/replicaContents.ts";
@@ -56,7 +55,12 @@ const UNCONFIRMED = byteOf("unconfirmed");
 const UNCONFIRMED_DELETE = byteOf("unconfirmedDelete");
 const INCOMING = byteOf("onItsWay");
 const UNSEARCHABLE = byteOf("unsearchable");
-const LACKING_STATES = [MISSING, OUTDATED, GHOST, INCOMING];
+const LACKING_STATES = [MISSING, OUTDATED, GHOST, INCOMING, byteOf("lost"), byteOf("atRisk")];
+
+/** True for the states in which a replica has not applied an item's newest write. */
+export function lacksWrite(itemState: number | undefined): boolean {
+  return LACKING_STATES.includes(itemState ?? ABSENT);
+}
 
 /** The state of an item by its newest acknowledged write, as an index into {@link ACKNOWLEDGED_ITEM_STATES}. */
 function acknowledgedStateOf({ item, write }: ItemTruth, lossOf: LossLookup): number {
@@ -117,86 +121,138 @@ function hasSameContent(a: Item, b: Item): boolean {
   return a.payload === b.payload || deepEqual(a.payload, b.payload);
 }
 
-export class ItemLedger {
+/** Gives each item a position, and tells a receiver which items have changed since its cursor. */
+export class ItemIndex {
   readonly #epoch: number;
-  readonly #positions = new Map<string, number>();
+  readonly positions = new Map<string, number>();
   /** The item at each position as it is shown, and in `#revisions` the revision in which that last changed. */
-  readonly #displayedItems: Item[] = [];
+  readonly items: Item[] = [];
   readonly #revisions: number[] = [];
   #revision = 0;
-  readonly #columns = new WeakMap<ReplicaMirror, HeldColumn>();
-  /** The newest acknowledged version of every item, in the state of the run that is being read. */
-  #acknowledgedItems: GroundTruth["latestById"] = new Map();
 
-  /** An empty ledger. `epoch` must be above 0, and differ from the epochs of other runs. */
+  /** `epoch` must be above 0, and differ from the epochs of other indexes that have the same receiver. */
   constructor(epoch: number) {
     this.#epoch = epoch;
   }
 
-  /** State of every item on every replica in `state`, a state of this run with an up-to-date status of all replicas. */
-  holdings(state: ClusterView, acknowledged: GroundTruth, cursor: HoldingsCursor): Holdings {
-    this.#acknowledgedItems = acknowledged.latestById;
-    for (const { item } of this.#acknowledgedItems.values()) if (item !== undefined) this.#display(item);
-    const present = remainingReplicas(state);
-    const live = present.map((replica) => this.#live(state, replica));
-    const size = this.#displayedItems.length;
-    const truth = this.#truth(size, createLossLookup(state, acknowledged));
-    const replicas = present.map((replica, slot) => this.#replica(replica, acknowledged, truth, live[slot], size));
-    return { ...this.#buildUpdate(state.now, cursor, truth.states), replicas };
-  }
-
-  /** The items of a sharded cluster, and the shard of each. `clusters` has the state of each shard. */
-  storeItems(at: Micros, clusters: readonly ClusterState[], cursor: HoldingsCursor): ShardedItems {
-    const truths = clusters.map((cluster) => monitorOf(cluster).truth);
-    for (const { latestById } of truths)
-      for (const { item } of latestById.values()) if (item !== undefined) this.#display(item);
-    const marks = new Uint8Array(this.#displayedItems.length);
-    const shards = new Uint8Array(this.#displayedItems.length);
-    // No item is in two shards, so the items of all shards can be joined.
-    for (const [shard, cluster] of clusters.entries()) {
-      const { truth } = monitorOf(cluster);
-      const lossOf = createLossLookup(cluster, truth);
-      for (const [id, latest] of truth.latestById) {
-        const position = this.#positions.get(id);
-        if (position === undefined) continue;
-        marks[position] = acknowledgedStateOf(latest, lossOf);
-        shards[position] = shard;
-      }
-    }
-    return { ...this.#buildUpdate(at, cursor, marks), shards };
-  }
-
-  #buildUpdate(at: Micros, cursor: HoldingsCursor, acknowledgedStates: Uint8Array): KnownItems {
+  buildUpdate(at: Micros, cursor: HoldingsCursor, acknowledgedStates: Uint8Array): KnownItems {
     const revision = cursor.epoch === this.#epoch ? cursor.revision : 0;
     return {
       at,
       cursor: { epoch: this.#epoch, revision: this.#revision },
-      size: this.#displayedItems.length,
+      size: this.items.length,
       updates: this.#changesSince(revision),
       acknowledgedStates,
     };
   }
 
   /** Shows `item` in this version from now on, and returns its position. */
-  #display(item: Item): number {
-    const position = this.#positions.get(item.id) ?? this.#displayedItems.length;
-    const previous = this.#displayedItems[position];
+  display(item: Item): number {
+    const position = this.positions.get(item.id) ?? this.items.length;
+    const previous = this.items[position];
     if (previous === item) return position;
     if (previous === undefined || !hasSameContent(previous, item)) {
       this.#revision += 1;
       this.#revisions[position] = this.#revision;
     }
-    this.#positions.set(item.id, position);
-    this.#displayedItems[position] = item;
+    this.positions.set(item.id, position);
+    this.items[position] = item;
     return position;
+  }
+
+  #changesSince(revision: number): ItemUpdates {
+    const positions: number[] = [];
+    for (const [position, itemRevision] of this.#revisions.entries())
+      if (itemRevision > revision) positions.push(position);
+    const items = positions.flatMap((position) => this.items[position] ?? []);
+    const dimension = items.reduce((longest, { embedding }) => Math.max(longest, embedding.values.length), 0);
+    const embeddings = new Float32Array(items.length * dimension);
+    for (const [index, { embedding }] of items.entries()) embeddings.set(embedding.values, index * dimension);
+    return {
+      positions: Uint32Array.from(positions),
+      ids: items.map(({ id }) => id),
+      payloads: items.map(({ payload }) => payload),
+      embeddings,
+      dimension,
+      areReembedded: items.map(({ embedding }) => embedding.model === 2),
+    };
+  }
+}
+
+export interface ReplicaColumn {
+  readonly replica: ReplicaRecord;
+  readonly itemStates: Uint8Array;
+  /** As in {@link HeldColumn}; undefined for a stopped replica. */
+  readonly heldKeys: Float64Array | undefined;
+}
+
+/** Every item and its state on each replica, by position. Valid until the ledger is read again. */
+export interface ItemColumns extends TruthColumns {
+  readonly items: readonly Item[];
+  readonly positions: ReadonlyMap<string, number>;
+  readonly replicas: readonly ReplicaColumn[];
+}
+
+export class ItemLedger {
+  readonly #index: ItemIndex;
+  readonly #columns = new WeakMap<ReplicaMirror, HeldColumn>();
+  /** The newest acknowledged version of every item, in the state of the run that is being read. */
+  #acknowledgedItems: GroundTruth["latestById"] = new Map();
+
+  /** An empty ledger. `epoch` must be above 0, and differ from the epochs of other runs. */
+  constructor(epoch: number) {
+    this.#index = new ItemIndex(epoch);
+  }
+
+  /** State of every item on every replica in `state`, a state of this run with an up-to-date status of all replicas. */
+  readColumns(state: ClusterView, acknowledged: GroundTruth): ItemColumns {
+    const { items, positions } = this.#index;
+    this.#acknowledgedItems = acknowledged.latestById;
+    for (const { item } of this.#acknowledgedItems.values()) if (item !== undefined) this.#index.display(item);
+    const present = remainingReplicas(state);
+    const live = present.map((replica) => this.#live(state, replica));
+    const size = items.length;
+    const truth = this.#truth(size, createLossLookup(state, acknowledged));
+    const replicas = present.map((replica, slot) => this.#replica(replica, acknowledged, truth, live[slot], size));
+    return { ...truth, items, positions, replicas };
+  }
+
+  /** The result of {@link readColumns} as the map receives it. */
+  holdings(state: ClusterView, acknowledged: GroundTruth, cursor: HoldingsCursor): Holdings {
+    const { states, replicas } = this.readColumns(state, acknowledged);
+    return {
+      ...this.#index.buildUpdate(state.now, cursor, states),
+      replicas: replicas.map(({ replica: { id, alive }, itemStates }) => ({ replicaId: id, alive, itemStates })),
+    };
+  }
+
+  /** The items of a sharded cluster, and the shard of each. `clusters` has the state of each shard. */
+  storeItems(at: Micros, clusters: readonly ClusterState[], cursor: HoldingsCursor): ShardedItems {
+    const truths = clusters.map((cluster) => monitorOf(cluster).truth);
+    for (const { latestById } of truths)
+      for (const { item } of latestById.values()) if (item !== undefined) this.#index.display(item);
+    const marks = new Uint8Array(this.#index.items.length);
+    const shards = new Uint8Array(this.#index.items.length);
+    // No item is in two shards, so the items of all shards can be joined.
+    for (const [shard, cluster] of clusters.entries()) {
+      const { truth } = monitorOf(cluster);
+      const lossOf = createLossLookup(cluster, truth);
+      for (const [id, latest] of truth.latestById) {
+        const position = this.#index.positions.get(id);
+        if (position === undefined) continue;
+        marks[position] = acknowledgedStateOf(latest, lossOf);
+        shards[position] = shard;
+      }
+    }
+    return { ...this.#index.buildUpdate(at, cursor, marks), shards };
   }
 
   /** Shows `item` unless there is an acknowledged version to show. Returns the item's position. */
   #showUnacknowledged(item: Item): number {
-    const position = this.#positions.get(item.id);
+    const position = this.#index.positions.get(item.id);
     return position !== undefined && this.#acknowledgedItems.get(item.id)?.item !== undefined
       ? position
-      : this.#display(item);
+      : this.#index.display(item);
   }
 
   #truth(size: number, lossOf: LossLookup): TruthColumns {
@@ -204,7 +260,7 @@ export class ItemLedger {
     const keys = new Float64Array(size);
     const losses = new Map<number, WriteLoss>();
     for (const [id, latest] of this.#acknowledgedItems) {
-      const position = this.#positions.get(id);
+      const position = this.#index.positions.get(id);
       if (position === undefined) continue;
       keys[position] = versionSortKey(latest.version);
       states[position] = acknowledgedStateOf(latest, lossOf);
@@ -229,7 +285,7 @@ export class ItemLedger {
 
   #syncColumn(mirror: ReplicaMirror): HeldColumn {
     const cached = this.#columns.get(mirror);
-    const column = cached ?? { keys: new Float64Array(this.#displayedItems.length), changeCount: 0, unindexedIds: [] };
+    const column = cached ?? { keys: new Float64Array(this.#index.items.length), changeCount: 0, unindexedIds: [] };
     const changed =
       cached === undefined ? undefined : mirror.changes.changesSince(cached.changeCount)?.map(({ id }) => id);
     if (changed === undefined) column.keys.fill(0);
@@ -244,13 +300,13 @@ export class ItemLedger {
 
   #updateKey(mirror: ReplicaMirror, column: HeldColumn, id: string): void {
     const item = mirror.items.get(id);
-    const position = item === undefined ? this.#positions.get(id) : this.#showUnacknowledged(item);
+    const position = item === undefined ? this.#index.positions.get(id) : this.#showUnacknowledged(item);
     if (position === undefined) {
       if (mirror.deletionOf(id) !== undefined) column.unindexedIds.push(id);
       return;
     }
     if (position >= column.keys.length) {
-      const grownKeys = new Float64Array(Math.max(this.#displayedItems.length, Math.ceil(position * 1.5) + 1));
+      const grownKeys = new Float64Array(Math.max(this.#index.items.length, Math.ceil(position * 1.5) + 1));
       grownKeys.set(column.keys);
       column.keys = grownKeys;
     }
@@ -265,8 +321,7 @@ export class ItemLedger {
     truth: TruthColumns,
     live: LiveReplicaItems | undefined,
     size: number,
-  ): ReplicaHoldings {
-    const { id: replicaId, alive, disk } = replica;
+  ): ReplicaColumn {
     const itemStates = new Uint8Array(size);
     const { states, keys } = truth;
     const heldKeys = live?.held.keys;
@@ -275,23 +330,23 @@ export class ItemLedger {
       const truthKey = keys[position] ?? 0;
       const heldKey = heldKeys[position] ?? 0;
       const isOutdated = heldKey > truthKey && this.#isOvertaken(acknowledged, live?.mirror, position);
-      itemStates[position] = this.#isFoldedDelete(acknowledged, disk.snapshot, position, heldKey)
+      itemStates[position] = this.#isFoldedDelete(acknowledged, replica.disk.snapshot, position, heldKey)
         ? UNCONFIRMED_DELETE
         : replicaItemStateOf(states[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : heldKey, incomingKey);
     }
     for (const [position, loss] of truth.losses)
-      if (LACKING_STATES.includes(itemStates[position] ?? ABSENT)) itemStates[position] = byteOf(loss);
+      if (lacksWrite(itemStates[position])) itemStates[position] = byteOf(loss);
     for (const id of listUnsearchableIds(replica, acknowledged)) {
-      const position = this.#positions.get(id);
+      const position = this.#index.positions.get(id);
       if (position !== undefined) itemStates[position] = UNSEARCHABLE;
     }
-    return { replicaId, alive, itemStates };
+    return { replica, itemStates, heldKeys };
   }
 
   /** True if a replica's version is older than the acknowledged one in spite of its later stamp (by a fast clock). */
   #isOvertaken(acknowledged: GroundTruth, mirror: ReplicaMirror | undefined, position: number): boolean {
     if (acknowledged.leaderless === undefined) return false;
-    const heldItem = mirror?.items.get(this.#displayedItems[position]?.id ?? "");
+    const heldItem = mirror?.items.get(this.#index.items[position]?.id ?? "");
     return (
       heldItem !== undefined && compareToCurrentTruth(acknowledged, heldItem.id, heldItem.version, heldItem.version) < 0
     );
@@ -299,27 +354,9 @@ export class ItemLedger {
 
   /** True if an acknowledged item is absent because of a newer delete that is part of the replica's snapshot. */
   #isFoldedDelete(acknowledged: GroundTruth, snapshot: Snapshot, position: number, heldKey: number): boolean {
-    const id = heldKey === 0 ? this.#displayedItems[position]?.id : undefined;
+    const id = heldKey === 0 ? this.#index.items[position]?.id : undefined;
     const latest = id === undefined ? undefined : this.#acknowledgedItems.get(id);
     if (id === undefined || latest?.item === undefined) return false;
     return deletedSince(acknowledged, snapshot, id, latest.version);
-  }
-
-  #changesSince(revision: number): ItemUpdates {
-    const positions: number[] = [];
-    for (const [position, itemRevision] of this.#revisions.entries())
-      if (itemRevision > revision) positions.push(position);
-    const items = positions.flatMap((position) => this.#displayedItems[position] ?? []);
-    const dimension = items.reduce((longest, { embedding }) => Math.max(longest, embedding.values.length), 0);
-    const embeddings = new Float32Array(items.length * dimension);
-    for (const [index, { embedding }] of items.entries()) embeddings.set(embedding.values, index * dimension);
-    return {
-      positions: Uint32Array.from(positions),
-      ids: items.map(({ id }) => id),
-      payloads: items.map(({ payload }) => payload),
-      embeddings,
-      dimension,
-      areReembedded: items.map(({ embedding }) => embedding.model === 2),
-    };
   }
 }

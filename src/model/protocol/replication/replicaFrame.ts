@@ -1,9 +1,12 @@
 /** The part of a frame that describes one replica: its log, its lag and its disk. */
 
 import type { LogIndex, ReplicaId, Term } from "../../../base/ids.ts";
-import type { Micros } from "../../../base/units.ts";
+import { type Micros, seconds } from "../../../base/units.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { ReplicaStatus } from "./step.ts";
+
+/** The shortest lag that a customer could notice. From this lag on, the lag and the stale items are amber. */
+export const LONG_LAG: Micros = seconds(1);
 
 /** One square in the picture of a replica's log. It stands for one log index. */
 export interface LogCell {

@@ -6,12 +6,12 @@ import { STATES_BY_SEVERITY } from "../../../layout/search/mapLayout.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Swatch } from "../../drawing/productImages/Swatch.tsx";
+import type { MapModel, MapReplicaFilter } from "../../drawing/vectors/mapModel.ts";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useItemHighlight } from "../../shared/controls/useItemHighlight.ts";
 import { useViewState } from "../../shared/hooks/appContext.ts";
 import { ItemStateIcon } from "./ItemStateIcon.tsx";
 import { ITEM_STATE_LABELS } from "./itemStateIcons.ts";
-import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 
 const MAX_LISTED_ITEMS = 100;

@@ -8,11 +8,11 @@ import { fitExtent } from "../../../layout/search/mapLayout.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import { useViewState } from "../../shared/hooks/appContext.ts";
 import { ITEM_STATE_LABELS, STATES_WITH_ICONS } from "./itemStateIcons.ts";
 import { describeReplicaGaps } from "./itemStateText.ts";
 import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
-import type { MapModel } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 
 const ICON_RADIUS = 3;

@@ -9,10 +9,10 @@ import { isSearchedByItem } from "../../../controllers/search/searchQueries.ts";
 import { formatNames } from "../../../store/format.ts";
 import { compareResults } from "../../../store/search/searchPair.ts";
 import type { SearchQuery } from "../../../store/search/searchState.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { type AppServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { MapSearchField } from "./MapSearchField.tsx";
-import type { MapModel } from "./mapModel.ts";
 import { askForPairedSearch, listExampleQueries } from "./usePairedSearch.ts";
 
 /** An index counts as weakened if a setting is below these values, which are far below the defaults. */

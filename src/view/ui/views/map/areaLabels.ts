@@ -13,7 +13,7 @@ import {
 } from "../../../layout/geometry.ts";
 import { keepLabelVisible, type PlacedMapLabel, placeCategoryLabels } from "../../../layout/search/mapLabels.ts";
 import { itemPositionPx, type MapTransform } from "../../../layout/search/mapLayout.ts";
-import type { MapModel } from "./mapModel.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import { type MapPaintContext, measureTextWidth, paintText } from "./paintQuery.ts";
 
 /** Type size as a share of the side of a square with the map's area, and its limits in CSS pixels. */

@@ -2,7 +2,7 @@
 import type { Box } from "../../../layout/geometry.ts";
 import { fitExtent, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import { chooseMapOrientation, NO_ROTATION } from "../../../layout/search/mapOrientation.ts";
-import type { MapModel } from "./mapModel.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import { NAME_SIZE } from "./paintQuery.ts";
 
 const COLOUR_MARGIN_PX = 34;

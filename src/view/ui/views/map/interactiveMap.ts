@@ -8,11 +8,11 @@ import { type Box, clampBetween, distance, type Point } from "../../../layout/ge
 import { applyZoom, type MapTransform } from "../../../layout/search/mapLayout.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import { dismissOnEscape } from "../../shared/browser/dismissTooltips.ts";
 import { AreaLabels } from "./areaLabels.ts";
 import { fitMapToWindow } from "./homeFit.ts";
 import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
-import type { MapModel } from "./mapModel.ts";
 import type { MapRenderer } from "./mapRenderer.ts";
 import type { MapScene } from "./mapScene.ts";
 import { MarkerAnimation } from "./markerAnimation.ts";

@@ -3,7 +3,7 @@
 import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import { judgeItems } from "../../../narration/search/searchSourceText.ts";
 import { formatNames } from "../../../store/format.ts";
-import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
+import type { MapModel, MapReplicaFilter } from "../../drawing/vectors/mapModel.ts";
 
 const STATE_PHRASES: Readonly<Record<Exclude<ReplicaItemState, "held">, (name: string) => string>> = {
   absent: (name) => `is not on ${name}`,

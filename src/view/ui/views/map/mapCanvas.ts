@@ -3,8 +3,8 @@ import { REPLICA_ITEM_STATES, type ReplicaItemState } from "../../../../model/pr
 import type { MapTransform } from "../../../layout/search/mapLayout.ts";
 import { type CanvasSurface, fitCanvas } from "../../drawing/figures/canvasSurface.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
+import type { BasePointLayer, MapPoints } from "../../drawing/vectors/mapModel.ts";
 import { paintStateIcon, STATES_WITH_ICONS } from "./itemStateIcons.ts";
-import type { BasePointLayer, MapPoints } from "./mapModel.ts";
 
 const HELD_CODE = REPLICA_ITEM_STATES.indexOf("held");
 /** Number of normal points from which they are squares, because discs take five times as long to draw. */

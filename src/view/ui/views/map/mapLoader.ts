@@ -4,17 +4,18 @@
  */
 
 import { errorMessage } from "../../../../base/formatText.ts";
-import { getProductPositions } from "../../../../data/projection/productPositions.ts";
+import type { DatasetName } from "../../../../model/protocol/dataset.ts";
 import type { Holdings, ShardedItems } from "../../../../model/protocol/replication/replicaContents.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
+import { applyLayout, arrangeProducts, shareLayout } from "../../drawing/vectors/itemLayouts.ts";
+import { MapModel } from "../../drawing/vectors/mapModel.ts";
+import { runPca } from "../../drawing/vectors/runPca.ts";
+import { runWorkerTask } from "../../drawing/vectors/workerTask.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { reportOutdated } from "../../shared/hooks/diagramLag.ts";
 import { pollOnRunChange } from "../../shared/hooks/pollOnRunChange.ts";
 import type { ArrangementResult } from "./arrangementWorker.ts";
-import { MapModel, type PositionLookup } from "./mapModel.ts";
 import type { ArrangementStatus, MapStore } from "./mapStore.ts";
-import { runPca } from "./runPca.ts";
-import { runWorkerTask } from "./workerTask.ts";
 
 /** Numbers of items for which an arrangement is computed. Fewer items do not need it; more would take minutes. */
 const ARRANGEMENT_ITEM_RANGE = { fewest: 24, most: 10_000 } as const;
@@ -113,16 +114,10 @@ export class MapLoader {
     // The result of an arrangement for the former run is no longer needed.
     this.#arrangeAbort = undefined;
     this.#store.setState({ arrangement: { kind: "none" } });
-    const embedding = this.#services.store.getState().config?.workload.embedding;
-    const {
-      positionOf,
-      preservedShare: kept,
-      coordinates,
-    } = getProductPositions(embedding === "meaning" ? "meaning" : "letters");
-    const byProductName: PositionLookup = (_, { name }) => positionOf(name);
-    if (2 * model.countArranged(byProductName) > model.size) {
-      model.arrange(byProductName, coordinates);
-      this.#store.setState({ arrangement: { kind: "arranged", keptFraction: kept } });
+    const workload = this.#services.store.getState().config?.workload;
+    const keptFraction = arrangeProducts(model, workload?.embedding);
+    if (keptFraction !== undefined) {
+      this.#store.setState({ arrangement: { kind: "arranged", keptFraction } });
       return;
     }
     const report = (progress: number) => {
@@ -131,12 +126,13 @@ export class MapLoader {
     report(0);
     const plane = await runPca(model.rows, model.dimension, report, this.#end.signal);
     model.layOut(plane);
+    shareLayout(workload?.dataset, { plane });
     if (model.size >= ARRANGEMENT_ITEM_RANGE.fewest && model.size <= ARRANGEMENT_ITEM_RANGE.most)
-      void this.#arrange(model);
+      void this.#arrange(model, workload?.dataset);
   }
 
   /** Computes an arrangement in which similar items are near each other, while the map shows the first positions. */
-  async #arrange(model: MapModel): Promise<void> {
+  async #arrange(model: MapModel, dataset: DatasetName | undefined): Promise<void> {
     const control = new AbortController();
     this.#arrangeAbort = control;
     const ids = [...model.ids];
@@ -150,13 +146,8 @@ export class MapLoader {
       const worker = new Worker(new URL("./arrangementWorker.ts", import.meta.url), { type: "module", name: "places" });
       const request = { rows: model.rows.slice(), dimension: model.dimension };
       const { coordinates, keptFraction } = await runWorkerTask<ArrangementResult>(worker, request, onProgress, signal);
-      const positions = new Map(ids.map((id, position) => [id, position]));
-      model.arrange((id) => {
-        const position = positions.get(id);
-        return position === undefined
-          ? undefined
-          : [coordinates[2 * position] ?? 0, coordinates[2 * position + 1] ?? 0];
-      }, coordinates);
+      applyLayout(model, { ids, coordinates });
+      shareLayout(dataset, { ids, coordinates });
       report({ kind: "arranged", keptFraction });
       if (this.#model === model) this.#publish();
     } catch (error) {

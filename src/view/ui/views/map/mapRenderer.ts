@@ -1,7 +1,8 @@
 /** The rendering hooks that differ between the map of one replica group and the map of a sharded cluster. */
+
+import { type MapModel, type MapPoints, REEMBEDDED_COLOUR } from "../../drawing/vectors/mapModel.ts";
 import { type AreaLabelStyle, CATEGORY_LABEL_STYLE } from "./areaLabels.ts";
 import { describeItemState } from "./itemStateText.ts";
-import { type MapModel, type MapPoints, REEMBEDDED_COLOUR } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 import { type MapPaintContext, paintNeighbour } from "./paintQuery.ts";
 import { buildQueryOverlay, type HighlightedItem, type QueryOverlay } from "./queryOverlay.ts";

@@ -1,8 +1,8 @@
 /** State shared by the main map and the minimaps. Batches changes into one repaint per animation frame. */
 import type { ReplicaId } from "../../../../base/ids.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { MapLoader } from "./mapLoader.ts";
-import type { MapModel } from "./mapModel.ts";
 import type { MapStore } from "./mapStore.ts";
 
 /** Draws a map. Returns true when it has to be drawn again soon. */

@@ -1,6 +1,6 @@
 /** React state for the embedding map: the user's choices and the layout's progress. */
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { MapReplicaFilter } from "./mapModel.ts";
+import type { MapReplicaFilter } from "../../drawing/vectors/mapModel.ts";
 
 export type MapLoadStatus =
   | { readonly kind: "asking" }

@@ -3,7 +3,7 @@
 import { plural } from "../../../../base/formatText.ts";
 import type { Box } from "../../../layout/geometry.ts";
 import type { Extent, MapTransform } from "../../../layout/search/mapLayout.ts";
-import { type MapModel, REEMBEDDED_COLOUR } from "./mapModel.ts";
+import { type MapModel, REEMBEDDED_COLOUR } from "../../drawing/vectors/mapModel.ts";
 import { type MapPaintContext, measureTextWidth, NAME_SIZE, paintText } from "./paintQuery.ts";
 
 export function describeSpaces({ itemsByModel: [oldCount, reembeddedCount] }: MapModel): readonly [string, string] {

@@ -9,8 +9,8 @@ import { toOtherSpace } from "../../../layout/search/embeddingSpaces.ts";
 import { findNearestOnMap } from "../../../layout/search/mapLayout.ts";
 import { placeNearestToFirst } from "../../../layout/search/mapNeighbours.ts";
 import type { SearchQuery } from "../../../store/search/searchState.ts";
+import type { MapModel, MapReplicaFilter } from "../../drawing/vectors/mapModel.ts";
 import { describeItemState } from "./itemStateText.ts";
-import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
 import type { DroppedMarker } from "./mapStore.ts";
 
 /** Number of nearest items that the map highlights. */

@@ -5,7 +5,7 @@ import { formatList } from "../../../store/format.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import type { SearchQuery } from "../../../store/search/searchState.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
-import type { MapModel } from "./mapModel.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 
 /** What the user picked: an item, or a point between items. */

@@ -3,7 +3,7 @@ import { range } from "d3";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import type { MappedItem } from "../../../layout/search/searchTarget.ts";
-import type { MapModel } from "./mapModel.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import { itemCoordinates } from "./queryOverlay.ts";
 
 /** Of a larger data set, a target draws the most similar items and an even sample of the others. */

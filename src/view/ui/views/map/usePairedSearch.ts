@@ -13,9 +13,9 @@ import {
   searchCommandToQuery,
 } from "../../../store/lessons/lessonSearches.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../store/search/searchState.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 import { useServices, useViewState } from "../../shared/hooks/appContext.ts";
 import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";
-import type { MapModel } from "./mapModel.ts";
 
 /** Each poll searches every replica, which takes a while on large data sets. */
 const POLL_INTERVAL_MS = 400;

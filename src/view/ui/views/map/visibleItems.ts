@@ -1,6 +1,6 @@
 /** Finds the items in the visible part of the map, for its list. */
 import { itemPositionPx, type MapTransform } from "../../../layout/search/mapLayout.ts";
-import type { MapModel } from "./mapModel.ts";
+import type { MapModel } from "../../drawing/vectors/mapModel.ts";
 
 /** Returns the indices of the items within a viewport of the given size. */
 export function listVisibleItems(

@@ -313,7 +313,13 @@ describe("comparing the modes", () => {
 
   it("shows an error when the worker fails", async () => {
     const broken = () => Promise.reject(new Error("out of memory"));
-    const openComparison = () => ({ advance: broken, choose: broken, pictures: broken, close: () => undefined });
+    const openComparison = () => ({
+      advance: broken,
+      choose: broken,
+      pictures: broken,
+      points: broken,
+      close: () => undefined,
+    });
     const { user } = await renderApp({ frame: picture, openComparison });
     await chooseView(user, "Compare modes");
     expect((await screen.findByRole("alert")).textContent).toBe("The runs could not be compared: out of memory");

@@ -8,10 +8,10 @@ import { type Holdings, REPLICA_ITEM_STATES } from "../../../../../src/model/pro
 import { createFrameApplier } from "../../../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../../../src/view/store/frameCollector.ts";
 import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
+import type { OnProgress, ProjectionTask } from "../../../../../src/view/ui/drawing/vectors/workerTask.ts";
 import type { AppServices } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { MapLoader } from "../../../../../src/view/ui/views/map/mapLoader.ts";
 import { createMapStore } from "../../../../../src/view/ui/views/map/mapStore.ts";
-import type { OnProgress, ProjectionTask } from "../../../../../src/view/ui/views/map/workerTask.ts";
 import { computePlaneSync } from "../../../../support/computePlaneSync.ts";
 import { connectRun } from "../../../../support/connectRun.ts";
 import { FakeSession } from "../../../../support/fakeSession.ts";

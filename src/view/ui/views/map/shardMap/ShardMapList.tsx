@@ -9,8 +9,8 @@ import {
   type ShardMapSearch,
 } from "../../../../narration/shards/shardMapText.ts";
 import { formatCount } from "../../../../store/format.ts";
+import type { MapModel } from "../../../drawing/vectors/mapModel.ts";
 import { useServices } from "../../../shared/hooks/appContext.ts";
-import type { MapModel } from "../mapModel.ts";
 import type { MapScene } from "../mapScene.ts";
 import { searchFromMap } from "../searchFromMap.ts";
 

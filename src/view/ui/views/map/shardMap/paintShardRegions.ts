@@ -7,7 +7,7 @@ import {
   filterBorderPoints,
   type RegionPoint,
 } from "../../../../layout/search/voronoiRegions.ts";
-import type { BasePointLayer } from "../mapModel.ts";
+import type { BasePointLayer } from "../../../drawing/vectors/mapModel.ts";
 import { shardColour } from "./shardColours.ts";
 
 /** A smaller fragment of a region gets no label. Its items are drawn as letters instead. */

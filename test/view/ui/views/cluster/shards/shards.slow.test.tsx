@@ -13,10 +13,10 @@ import {
 } from "../../../../../../src/model/protocol/replication/replicaContents.ts";
 import { shardName } from "../../../../../../src/model/protocol/shards/shards.ts";
 import { isLectureId } from "../../../../../../src/view/store/lessons/lectureState.ts";
+import { MapModel } from "../../../../../../src/view/ui/drawing/vectors/mapModel.ts";
 import { replayEarlyInput } from "../../../../../../src/view/ui/shared/actions/keyboard.ts";
 import { recordEarlyInput, takeEarlyInput } from "../../../../../../src/view/ui/shared/startup/earlyInput.ts";
 import { buildLectureView } from "../../../../../../src/view/ui/teaching/presenter/lectureView.ts";
-import { MapModel } from "../../../../../../src/view/ui/views/map/mapModel.ts";
 import { MapScene } from "../../../../../../src/view/ui/views/map/mapScene.ts";
 import { createMapStore } from "../../../../../../src/view/ui/views/map/mapStore.ts";
 import { ShardMapRenderer } from "../../../../../../src/view/ui/views/map/shardMap/shardMapRenderer.ts";

@@ -9,6 +9,7 @@ import {
   type Holdings,
   type HoldingsCursor,
   INITIAL_HOLDINGS_CURSOR,
+  type KnownItems,
   REPLICA_ITEM_STATES,
   type ReplicaItemState,
   type ShardedItems,
@@ -24,7 +25,7 @@ import { buildQuadtree, type Extent, extentOf, worstItemStates } from "../../../
 import { geometricMedian, nearestRows } from "../../../layout/search/mapNeighbours.ts";
 import { applyRotation, type MapRotation, NO_ROTATION } from "../../../layout/search/mapOrientation.ts";
 import { type PcaPlane, projectOntoPlane } from "../../../layout/search/pca.ts";
-import type { Palette } from "../../drawing/figures/palette.ts";
+import type { Palette } from "../figures/palette.ts";
 import { areSame, countByModel, shardedItemStates, tallyOf } from "./itemStates.ts";
 
 export interface MapPoints {
@@ -160,11 +161,12 @@ export class MapModel {
     return this.payloads[position]?.name ?? "";
   }
 
-  update(holdings: Holdings | ShardedItems): void {
-    const { updates, size } = holdings;
-    if (holdings.cursor.epoch !== this.cursor.epoch) this.#forget();
-    const [previous, sizeBefore] = [this.holdings, this.size];
-    this.cursor = holdings.cursor;
+  /** Adds and places the new items, without their states. Returns true if anything has changed. */
+  updateItems(items: KnownItems): boolean {
+    const { updates, size } = items;
+    if (items.cursor.epoch !== this.cursor.epoch) this.#forget();
+    const sizeBefore = this.size;
+    this.cursor = items.cursor;
     this.size = size;
     if (updates.ids.length > 0) {
       this.dimension = updates.dimension;
@@ -187,10 +189,15 @@ export class MapModel {
       );
       if (this.isLaidOut) this.#placeItem(position);
     }
-    this.itemsByModel = "shards" in holdings ? [0, 0] : countByModel(holdings.acknowledgedStates, this.reembedded);
+    this.itemsByModel = "shards" in items ? [0, 0] : countByModel(items.acknowledgedStates, this.reembedded);
     const hasMoved = updates.ids.length > 0 || this.#hasTwoSpaces !== (this.spaces !== undefined);
     if (hasMoved && this.isLaidOut) this.#updateBounds();
-    let isNew = hasMoved || sizeBefore !== size;
+    return hasMoved || sizeBefore !== size;
+  }
+
+  update(holdings: Holdings | ShardedItems): void {
+    const previous = this.holdings;
+    let isNew = this.updateItems(holdings);
     if ("shards" in holdings) {
       const itemStates = shardedItemStates(holdings.acknowledgedStates);
       isNew ||= this.#worstStates === undefined || !areSame(this.#worstStates, itemStates);

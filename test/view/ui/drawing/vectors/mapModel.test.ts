@@ -9,9 +9,9 @@ import {
   REPLICA_ITEM_STATES,
   type ReplicaItemState,
 } from "../../../../../src/model/protocol/replication/replicaContents.ts";
+import { MapModel } from "../../../../../src/view/ui/drawing/vectors/mapModel.ts";
+import { sampledRows } from "../../../../../src/view/ui/drawing/vectors/runPca.ts";
 import { describeItemState, describeReplicaGaps } from "../../../../../src/view/ui/views/map/itemStateText.ts";
-import { MapModel } from "../../../../../src/view/ui/views/map/mapModel.ts";
-import { sampledRows } from "../../../../../src/view/ui/views/map/runPca.ts";
 import { listVisibleItems } from "../../../../../src/view/ui/views/map/visibleItems.ts";
 import { computePlaneSync } from "../../../../support/computePlaneSync.ts";
 import { r1, r2 } from "../../../../support/frameBuilders.ts";
