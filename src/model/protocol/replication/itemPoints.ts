@@ -6,8 +6,8 @@ import type { HoldingsCursor, KnownItems } from "./replicaContents.ts";
 export const ITEM_MARKS = [
   "none",
   "held", // The replica has a version of the item, and is at most briefly behind.
-  "missing",
   "stale", // An older version, or an item that was deleted elsewhere.
+  "missing",
   "atRisk", // The replica has the item's newest acknowledged write, which a failover would lose.
   "lost",
 ] as const;

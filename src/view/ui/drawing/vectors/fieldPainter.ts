@@ -31,7 +31,7 @@ function radiusIn({ width, height }: StageSize): number {
 }
 
 function createProjection({ extent, coordinates }: MapModel, size: StageSize): Projection {
-  const margin = 1.5 * radiusIn(size);
+  const margin = 1.8 * radiusIn(size);
   const x = scaleLinear([extent.left, extent.right], [margin, size.width - margin]);
   const y = scaleLinear([extent.top, extent.bottom], [margin, size.height - margin]);
   return (position) => ({ x: x(coordinates[2 * position] ?? 0), y: y(coordinates[2 * position + 1] ?? 0) });
@@ -63,7 +63,7 @@ export class FieldPainter {
     this.#canvas = canvas;
   }
 
-  /** Repaints the cached picture if it has changed. Pass the same `view` as long as only its time changes. */
+  /** Repaints the cached picture if it has changed. Another `view` object counts as a change. */
   showItems(model: MapModel, marks: Uint8Array, view: VectorView): void {
     const project = createProjection(model, view.size);
     const items: DrawnItem[] = [];
@@ -78,6 +78,7 @@ export class FieldPainter {
     this.#needsPaint = true;
     const context = clearCanvas(this.#picture, view);
     if (context === null) return;
+    context.lineJoin = "round";
     const shapes = createMarkShapes(view.palette);
     for (const item of items) {
       moveOrigin(context, item, view);

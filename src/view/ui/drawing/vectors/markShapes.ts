@@ -1,5 +1,5 @@
 /** The shapes and colours of the items in a replica's box. Marks differ in shape, so that colour is not needed. */
-import { type SymbolType, symbol, symbolCircle, symbolDiamond2, symbolTimes } from "d3";
+import { type SymbolType, symbol, symbolCircle, symbolDiamond, symbolTimes } from "d3";
 import type { ItemMark } from "../../../../model/protocol/replication/itemPoints.ts";
 import type { Palette } from "../figures/palette.ts";
 
@@ -28,8 +28,8 @@ function toPath(type: SymbolType, area: number): string {
 const DOT = toPath(symbolCircle, 15);
 const DISC = toPath(symbolCircle, Math.PI * MARK_RADIUS ** 2);
 const RING = toPath(symbolCircle, 64);
-const DIAMOND = toPath(symbolDiamond2, 135);
-const CROSS = toPath(symbolTimes, 320);
+const DIAMOND = toPath(symbolDiamond, 75);
+const CROSS = toPath(symbolTimes, 125);
 
 export const MARK_LABELS: Readonly<Record<DrawnMark, string>> = {
   held: "vector",
@@ -49,7 +49,7 @@ export function createMarkShapes(palette: Palette): Readonly<Record<DrawnMark, r
       { d: RING, stroke: amber, strokeWidth: 1.8 },
     ],
     stale: [{ d: DISC, fill: amber, stroke: onAmber, strokeWidth: 0.6 }],
-    atRisk: [{ d: DIAMOND, fill: surface, stroke: amberText, strokeWidth: 2.6 }],
+    atRisk: [{ d: DIAMOND, fill: surface, stroke: amberText, strokeWidth: 2.4 }],
     lost: [
       { d: CROSS, stroke: surface, strokeWidth: 6 },
       { d: CROSS, stroke: red, strokeWidth: 3.6 },
