@@ -65,18 +65,18 @@ export function niceAxisMax(value: number, minimum: number): number {
   return digit * power;
 }
 
-const HOUR: number = seconds(3_600);
-/** Lags above this value are shown in hours. */
-const HOURS_AXIS_THRESHOLD: number = seconds(1_000);
-
-/** The upper end of the scale for lag, in microseconds. */
-export function lagAxisMax(value: number): number {
-  return value > HOURS_AXIS_THRESHOLD ? HOUR * niceAxisMax(value / HOUR, 1) : niceAxisMax(value, SMALLEST_LAG_AXIS);
+/** A fixed scale from 0 to `top`, which is about linear below `knee` and logarithmic above it. */
+export interface BacklogScale {
+  readonly knee: number;
+  readonly top: number;
 }
 
-/** The upper end of the scale for the length of queues, in entries. */
-export function queueAxisMax(value: number): number {
-  return niceAxisMax(value, SMALLEST_QUEUE_AXIS);
+export const LAG_SCALE: BacklogScale = { knee: millis(50), top: seconds(60) };
+export const QUEUE_SCALE: BacklogScale = { knee: 2, top: 5_000 };
+
+/** Maps a lag or a count to a height from 0 to 1. No other value affects it, so a larger value never looks smaller. */
+export function backlogHeight(value: number, { knee, top }: BacklogScale): number {
+  return Math.min(1, Math.log1p(value / knee) / Math.log1p(top / knee));
 }
 
 export const MIN_LATENCY = millis(1);

@@ -51,9 +51,9 @@ const ROW_HEIGHTS = {
   /** Expanded, in a short viewport. */
   low: { band: 17, outages: 6, lanes: 18, ruler: 17 },
   /** Expanded, above the buttons. */
-  stacked: { band: 17, outages: 15, lanes: 56, ruler: 17 },
+  stacked: { band: 17, outages: 15, lanes: 90, ruler: 17 },
   /** Expanded, beside a block of buttons. */
-  full: { band: 30, outages: 15, lanes: 98, ruler: 17 },
+  full: { band: 30, outages: 15, lanes: 110, ruler: 17 },
 };
 
 export type AxisSize = keyof typeof ROW_HEIGHTS;

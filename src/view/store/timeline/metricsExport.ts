@@ -1,6 +1,7 @@
 /** Exports the timeline's data as Prometheus metrics or table rows. */
 import { nameOf, replicaId } from "../../../base/ids.ts";
 import { type Micros, toSeconds } from "../../../base/units.ts";
+import { METRIC_NAMES } from "../../names/metricNames.ts";
 import { selectClusterKindText } from "../clusterKindText.ts";
 import type { RunState } from "../runState.ts";
 
@@ -52,13 +53,13 @@ function series(facts: ExportedFacts, intervals: readonly IntervalStats[]): read
     });
   return [
     {
-      name: "replication_lag_seconds",
+      name: METRIC_NAMES.lag,
       kind: "gauge",
       help: help.lag,
       values: perReplica(lanes.samples.map(({ at, lag }) => ({ at, values: lag.map((value) => value / 1_000_000) }))),
     },
     {
-      name: "replication_queue_depth",
+      name: METRIC_NAMES.queue,
       kind: "gauge",
       help: help.queue,
       values: perReplica(lanes.samples.map(({ at, queueDepth }) => ({ at, values: queueDepth }))),

@@ -5,13 +5,15 @@ import { formatClock, formatDuration, formatTime } from "../../../../src/base/fo
 import { millis, seconds } from "../../../../src/base/units.ts";
 import type { LagSample } from "../../../../src/model/protocol/samples.ts";
 import {
+  backlogHeight,
   highestReplicaValue,
   indicesBetween,
-  lagAxisMax,
+  LAG_SCALE,
   lastSampleAt,
   latencyHeight,
   lowestReplicaValue,
   niceAxisMax,
+  QUEUE_SCALE,
   recallFloor,
 } from "../../../../src/view/layout/timeline/laneScales.ts";
 import { buildLeaderIntervals, leaderIntervalAt } from "../../../../src/view/layout/timeline/leaderIntervals.ts";
@@ -254,9 +256,18 @@ describe("the lanes", () => {
     expect([3, 99, 101, 348, 2_000].map((value) => niceAxisMax(value, 100))).toEqual([100, 100, 200, 500, 2_000]);
   });
 
-  it("uses whole hours for the scale of a very long lag", () => {
-    const ends = [0, 8, 900, 1_200, 4_000, 600_000].map((behind) => formatDuration(lagAxisMax(seconds(behind))));
-    expect(ends).toEqual(["100 ms", "10 s", "17 min", "1 h", "2 h", "8.3 days"]);
+  it.each([LAG_SCALE, QUEUE_SCALE])(
+    "draws a larger backlog taller, up to the top of the scale at $top",
+    async (scale) => {
+      const value = fc.nat(scale.top - 1);
+      await fc.assert(fc.property(value, (low) => backlogHeight(low + 1, scale) > backlogHeight(low, scale)));
+      expect([0, scale.top, 100 * scale.top].map((backlog) => backlogHeight(backlog, scale))).toEqual([0, 1, 1]);
+    },
+  );
+
+  it("draws an overload over half a lane taller than a healthy backlog", () => {
+    expect(backlogHeight(659, QUEUE_SCALE) - backlogHeight(5, QUEUE_SCALE)).toBeGreaterThan(0.5);
+    expect(backlogHeight(seconds(3), LAG_SCALE) - backlogHeight(millis(25), LAG_SCALE)).toBeGreaterThan(0.5);
   });
 
   it("puts write times on a log scale from 1 ms to 2 s", () => {

@@ -3,6 +3,7 @@
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterKind } from "../../../../model/protocol/config/config.ts";
 import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
+import { METRIC_NAMES } from "../../../names/metricNames.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
@@ -68,4 +69,9 @@ const NAMES: Readonly<Record<Exclude<LaneName, "queue"> | "outages", string>> = 
 /** The short name of a row. */
 export function rowName(row: "band" | "outages" | LaneName, kind: AxisKind): string {
   return row === "band" || row === "queue" ? kind[row] : NAMES[row];
+}
+
+/** The name under which a row's values are exported, for the rows that show it. */
+export function metricName(row: "band" | "outages" | LaneName): string | undefined {
+  return row === "lag" || row === "queue" ? METRIC_NAMES[row] : undefined;
 }

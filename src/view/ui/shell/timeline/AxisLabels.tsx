@@ -1,6 +1,6 @@
 /** Each row's name, left of the axis, and its value, right of it. `labelColumn.ts` writes the values. */
 import { type AxisRows, LANES } from "../../../layout/timeline/timelineRows.ts";
-import { type AxisKind, rowName } from "../../drawing/timeAxis/axisKinds.ts";
+import { type AxisKind, metricName, rowName } from "../../drawing/timeAxis/axisKinds.ts";
 import { selectVisibleOutages } from "../../drawing/timeAxis/outageBars.ts";
 import { useViewState } from "../../shared/hooks/appContext.ts";
 
@@ -28,8 +28,9 @@ export function AxisLabels({ kind, rows, isSharded }: AxisLabelsProps) {
             hidden={row === "outages" && !hasOutages}
             style={row === "band" ? band : rows[row]}
           >
-            <dt className="muted">
+            <dt className="muted" title={metricName(row)}>
               {isSharded && row === "band" ? "Shards" : rowName(row, kind)} <span />
+              {metricName(row) && <code className="sr-only"> {metricName(row)}</code>}
             </dt>
             <dd className="strong" />
           </div>

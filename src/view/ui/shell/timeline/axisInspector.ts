@@ -7,7 +7,7 @@ import type { AxisRows } from "../../../layout/timeline/timelineRows.ts";
 import { bucketLength } from "../../../layout/timeline/writeBuckets.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
-import { axisKindOf, rowName } from "../../drawing/timeAxis/axisKinds.ts";
+import { axisKindOf, metricName, rowName } from "../../drawing/timeAxis/axisKinds.ts";
 import {
   describeLaneValues,
   formatAllReplicas,
@@ -160,7 +160,10 @@ export class AxisInspector {
     if (cursor === undefined || labels === undefined) return [];
     const isRead = (lane: (typeof PER_REPLICA_LANES)[number]) => cursor.kind === "instant" || cursor.row === lane;
     const shownLanes = PER_REPLICA_LANES.filter((lane) => rows[lane] !== undefined && isRead(lane));
-    return shownLanes.map((lane) => `${rowName(lane, axisKindOf(state()))}: ${formatAllReplicas(values, lane) || "–"}`);
+    return shownLanes.map((lane) => {
+      const name = [rowName(lane, axisKindOf(state())), metricName(lane)].filter(Boolean).join(", ");
+      return `${name}: ${formatAllReplicas(values, lane) || "–"}`;
+    });
   }
 
   #showCard(): void {

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import { DEFAULT_LANES, LANES, layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import type { LaneCache } from "../../../../../src/view/ui/shell/timeline/laneCache.ts";
+import { findPeaks, placePeakLabel } from "../../../../../src/view/ui/shell/timeline/laneLabels.ts";
 import { paintAxis } from "../../../../../src/view/ui/shell/timeline/paintAxis.ts";
-import { findPeaks, placePeakLabel } from "../../../../../src/view/ui/shell/timeline/peakLabels.ts";
 import { buildPaintData, longHistory } from "./axisFixtures.ts";
 
 describe("the heights of the charts", () => {
@@ -16,6 +16,11 @@ describe("the heights of the charts", () => {
       expect(rows.lag?.height).toBeGreaterThanOrEqual(40);
       expect(rows.queue?.height).toBe(rows.lag?.height);
     }
+  });
+
+  it("are at least 45 px on a phone, and 36 px beside the recall lane", () => {
+    expect(layoutAxisRows("stacked", DEFAULT_LANES.led).queue?.height).toBeGreaterThanOrEqual(45);
+    expect(layoutAxisRows("stacked", [...DEFAULT_LANES.led, "recall"]).queue?.height).toBeGreaterThanOrEqual(36);
   });
 
   it("double when only one chart is shown, and do not shrink for a lane that the user adds", () => {
@@ -55,7 +60,7 @@ it("adds the lag lane to the collapsed axis without moving other rows", () => {
   expect({ ...layoutAxisRows("compact", ["lag"]), lag: undefined }).toEqual(layoutAxisRows("compact", []));
 });
 
-it("names the range of the recall, latency and availability lanes", () => {
+it("names the metrics of the charts, and the range of the recall, latency and availability lanes", () => {
   const picture = { ...buildPaintData(longHistory([0.5, 1])), rows: layoutAxisRows("full", LANES) };
   const written: [string, number][] = [];
   const methods = {
@@ -68,6 +73,8 @@ it("names the range of the recall, latency and availability lanes", () => {
   paintAxis(context, picture, { paint: () => {} } as unknown as LaneCache);
   const readRow = ({ top, height } = { top: 0, height: 0 }) =>
     written.filter(([, y]) => y > top && y < top + height).map(([text]) => text);
+  expect(readRow(picture.rows.lag)).toContain("replication_lag_seconds, log scale");
+  expect(readRow(picture.rows.queue)).toContain("replication_queue_depth, log scale");
   expect(readRow(picture.rows.recall)).toEqual([expect.stringMatching(/^(0|50|75|90)–100%$/)]);
   expect(readRow(picture.rows.writes)).toEqual(["1 ms–2 s, log scale"]);
   expect(readRow(picture.rows.quantiles)).toEqual(["1 ms–2 s, log scale"]);

@@ -155,9 +155,9 @@ describe("the cached lane image", () => {
       }),
       "samples are gone": (one) => ({ ...one, samples: one.samples.slice(0, -1) }),
       "the run is earlier": (one) => ({ ...one, now: millis(49_000) }),
-      "the scale is another": (one) => ({
+      "the scale of recall is another": (one) => ({
         ...one,
-        samples: [...one.samples, { at: one.now, lag: [millis(900), 0], queueDepth: [0, 0] }],
+        recalls: [...one.recalls, { at: one.now, recall: [0.1, 1] }],
       }),
     };
     for (const [name, change] of Object.entries(changes))

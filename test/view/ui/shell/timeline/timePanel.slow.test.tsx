@@ -184,6 +184,17 @@ describe("the axis", () => {
     expect(row(/^Write$/)).toBe("unknown");
   });
 
+  it.each([
+    ["Lag", "replication_lag_seconds"],
+    ["Queue", "replication_queue_depth"],
+  ])("names the metric of the lane %s in its label and its tooltip", async (lane, metric) => {
+    const { user } = await showHistory();
+    expect(screen.getByTitle(metric)).toHaveTextContent(`${lane} r3 ${metric}`);
+    axis().focus();
+    await user.keyboard("{Shift>}{ArrowDown}{/Shift}");
+    expect(screen.getByText(new RegExp(`^${lane}, ${metric}: r1 `))).toBeVisible();
+  });
+
   it("reports the worst lag unless another replica is under the pointer", async () => {
     const { store } = await showHistoryWithWrites();
     act(() => store.patchState({ selection: { kind: "replica", replicaId: r1 } }));

@@ -1,4 +1,4 @@
-/** Labels the past peaks of a lane with their replicas and values. */
+/** Labels a lane with its metric, and its past peaks with their replicas and values. */
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
 import { formatReplicaNames } from "./replicaLines.ts";
@@ -72,17 +72,25 @@ export function placePeakLabel(
   return leftX >= space ? leftX - LABEL_GAP_PX - length : undefined;
 }
 
+interface LaneLabels {
+  readonly shape: LineShape;
+  readonly minPeak: number;
+  readonly format: (value: number) => string;
+  /** The first of these for which the curves leave room stands in the lane's top left corner. */
+  readonly titles: readonly string[];
+}
+
 /**
- * Writes a label such as "r3: 2.8 s" beside each peak, clear of the curves and of the labels of higher peaks. A peak at
- * the end of the run needs none, because the current value stands beside the lane.
+ * Writes the lane's title, and a label such as "r3: 2.8 s" beside each peak, clear of the curves and of the labels of
+ * higher peaks. A peak at the end of the run needs none, because the current value stands beside the lane.
  */
-export function paintPeakLabels(
+export function paintLaneLabels(
   context: CanvasRenderingContext2D,
   { palette, rows, highlighted, width }: AxisPaintData,
   row: AxisRow,
-  { shape, minPeak, format }: { shape: LineShape; minPeak: number; format: (value: number) => string },
+  { shape, minPeak, format, titles }: LaneLabels,
 ): void {
-  const occupied: { left: number; right: number }[] = [];
+  const occupied: { left: number; right: number; top: number }[] = [];
   const { xs, count, extreme } = shape.columns;
   const visible = { ...shape, end: Math.min(width, shape.end) };
   context.font = palette.label;
@@ -99,7 +107,14 @@ export function paintPeakLabels(
     if (left === undefined) continue;
     const right = left + length + LABEL_GAP_PX;
     if (occupied.some((span) => span.left < right && left < span.right)) continue;
-    occupied.push({ left, right });
+    occupied.push({ left, right, top });
     context.fillText(text, left, top + rows.labelHeight / 2);
   }
+  const titleBottom = row.top + rows.labelHeight;
+  const firstTall = extreme.findIndex((value, column) => column < count && shape.heightOf(value) < titleBottom);
+  const labelXs = occupied.filter(({ top }) => top < titleBottom).map(({ left }) => left);
+  const freeWidth = Math.min(xs[firstTall] ?? width, ...labelXs) - LABEL_GAP_PX;
+  const title = titles.find((text) => textWidth(context, palette, "label", text) <= freeWidth);
+  context.fillStyle = palette.ink2;
+  if (title !== undefined) context.fillText(title, 0, row.top + rows.labelHeight / 2);
 }
