@@ -5,6 +5,7 @@ import { scaleLinear } from "d3";
 import { type KeyboardEvent, useState } from "react";
 import { createPortal } from "react-dom";
 import { useEqualViewState, useServices } from "../../shared/hooks/appContext.ts";
+import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { type ClassExercise, getProjectedExercise, getSubmissionKey, playSubmission } from "./classExercise.ts";
 import { describeExerciseMark, type ExerciseMark, groupExerciseResults } from "./exerciseResults.ts";
 import "./exerciseChart.css";
@@ -64,6 +65,7 @@ function Legend({ exercise, marks }: { readonly exercise: ClassExercise; readonl
 
 function Chart({ exercise }: { readonly exercise: ClassExercise }) {
   const services = useServices();
+  useRootAttribute("exerciseChart", "");
   const [selectedKey, setSelectedKey] = useState<string>();
   const { scheduled } = exercise;
   const marks = groupExerciseResults(exercise);

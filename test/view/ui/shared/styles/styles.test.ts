@@ -112,3 +112,17 @@ it("detects a :has() condition on deep descendants", () => {
   expect(found).toEqual([".lesson", "> * > .foot", ".lesson[data-step]", ".diagram", ":is(.one, .two)"]);
   expect(deepConditions(".tip-anchor:has(.sign), .app:has(> .side) { color: red; }")).toEqual([]);
 });
+
+/**
+ * Finds selectors with `:has()` whose subject can be any element. Chromium then restyles everything inside an element
+ * with a `:has()` condition whenever a node is inserted anywhere in it.
+ */
+function unnamedSubjects(sheet: string): readonly string[] {
+  const css = sheet.replaceAll(/\/\*[\s\S]*?\*\//g, "");
+  return css.match(/:has\([^{,]*\) (?:[>+~] )?(?:\*|:(?:not|has)\([^()]*\))(?= ?[{,])/g) ?? [];
+}
+
+it("names the element that a rule with :has() styles", () => {
+  expect(unnamedSubjects(".a:has(> .b) > :not(.b) {} .a:has(> .b) > .c:not(.b) {}")).toEqual([":has(> .b) > :not(.b)"]);
+  expect(filesOf(/\.css$/).flatMap((file) => unnamedSubjects(textOf(file)))).toEqual([]);
+});
