@@ -1,6 +1,6 @@
 /** The message diagram in the page: it scrolls below its column heads, and its rows and arrows can be chosen. */
 
-import { type ReactNode, useEffect, useMemo } from "react";
+import { memo, type ReactNode, useEffect, useMemo } from "react";
 import type { Explanation } from "../../../../model/protocol/events/chronicle.ts";
 import type { DiagramContent } from "../../../layout/messageDiagram/diagramContent.ts";
 import { placeColumns } from "../../../layout/messageDiagram/diagramGrid.ts";
@@ -33,8 +33,10 @@ interface ScrollingFigureProps {
 /** Only this many pixels above and below the visible part are drawn. */
 const OVERSCAN = 600;
 
+type ArrowTargetsProps = Pick<ScrollingFigureProps, "explanation"> & { readonly layout: DiagramLayout };
+
 /** Wide, invisible lines that take the clicks on arrows, and that highlight them. */
-function ArrowTargets({ layout, explanation }: { layout: DiagramLayout; explanation: Explanation | undefined }) {
+const ArrowTargets = memo(function ArrowTargets({ layout, explanation }: ArrowTargetsProps) {
   const services = useServices();
   const { hoverMessage } = services.store.getState();
   const hoveredId = useViewState((state) => state.hoveredMessage);
@@ -58,7 +60,7 @@ function ArrowTargets({ layout, explanation }: { layout: DiagramLayout; explanat
       <title>{describeArrow(arrow)}</title>
     </path>
   ));
-}
+});
 
 /** Enlarged text, as in Present, may shrink to this share of its size. */
 const MIN_SHRINK = 0.8;
@@ -119,7 +121,7 @@ export function ScrollingFigure(props: ScrollingFigureProps): ReactNode {
           isToScale={pixelsPerMs !== undefined}
           scale={scale}
           selectedId={selection?.kind === "event" ? selection.event : undefined}
-          causes={new Set(explanation?.events.map(({ id }) => id))}
+          explanation={explanation}
         />
         <svg className="relative" {...sizeTo(layout.height)} aria-hidden="true">
           <ArrowTargets layout={layout} explanation={explanation} />

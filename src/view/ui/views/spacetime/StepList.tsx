@@ -1,6 +1,6 @@
 /** The diagram's rows as a list of buttons, which lie behind the figure. A screen reader reads their captions. */
-import { type KeyboardEvent, type ReactNode, useState } from "react";
-import type { EventId } from "../../../../model/protocol/events/chronicle.ts";
+import { type KeyboardEvent, memo, type ReactNode, useState } from "react";
+import type { EventId, Explanation } from "../../../../model/protocol/events/chronicle.ts";
 import { findRowTarget, type PlacedRow } from "../../../layout/messageDiagram/diagramGrid.ts";
 import { describeRow } from "../../../narration/messageDiagram/rowText.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
@@ -12,8 +12,8 @@ interface StepListProps {
   /** The factor by which the figure is enlarged. */
   readonly scale: number;
   readonly selectedId: EventId | undefined;
-  /** The events that the open explanation mentions. */
-  readonly causes: ReadonlySet<EventId | undefined>;
+  /** The rows of its events are highlighted. */
+  readonly explanation: Explanation | undefined;
 }
 
 function moveBetweenRows(event: KeyboardEvent<HTMLElement>): void {
@@ -32,7 +32,8 @@ function moveBetweenRows(event: KeyboardEvent<HTMLElement>): void {
   buttons.at(goal)?.focus();
 }
 
-export function StepList({ rows, isToScale, scale, selectedId, causes }: StepListProps): ReactNode {
+export const StepList = memo(function StepList(props: StepListProps): ReactNode {
+  const { rows, isToScale, scale, selectedId, explanation } = props;
   const services = useServices();
   const [focusedKey, setFocusedKey] = useState<string>();
   const keys = rows.map(({ step: { id, at } }, index) => (id === undefined ? `${at} ${index}` : `${id}`));
@@ -51,7 +52,7 @@ export function StepList({ rows, isToScale, scale, selectedId, causes }: StepLis
               tabIndex={key === tabStop ? 0 : -1}
               title={describeRow(step)}
               aria-current={step.id !== undefined && step.id === selectedId ? "true" : undefined}
-              data-cause={causes.has(step.id) ? "" : undefined}
+              data-cause={explanation?.events.some(({ id }) => id === step.id) ? "" : undefined}
               onFocus={() => setFocusedKey(key)}
               onClick={() => chooseStep(services, step)}
             >
@@ -62,4 +63,4 @@ export function StepList({ rows, isToScale, scale, selectedId, causes }: StepLis
       })}
     </ol>
   );
-}
+});

@@ -14,10 +14,10 @@ import { createNarrationContext } from "../../shared/hooks/narrationContext.ts";
 import { type RunQueryResult, useRunQuery } from "../../shared/hooks/useRunQuery.ts";
 import { ChronicleWindow } from "./chronicleWindow.ts";
 
-/** While the diagram grows during playback, only its end is visible, and it is laid out several times a second. */
+/** While the diagram grows during playback, only its end is visible, and it is laid out twice a second. */
 const LIMITS = {
   paused: { rows: 150, events: 3_000, intervalMs: 50 },
-  playing: { rows: 20, events: 400, intervalMs: 350 },
+  playing: { rows: 20, events: 400, intervalMs: 500 },
 } as const;
 /** The other traffic's clients keep their columns, unless there are more than this. */
 const MAX_STANDING_CLIENTS = 4;
