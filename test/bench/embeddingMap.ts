@@ -4,29 +4,21 @@
  */
 import type { Page } from "playwright-core";
 import { computePlaneSync } from "../support/computePlaneSync.ts";
-import { sampleNumpyFile, sampleVectorRow } from "../support/sampleVectorFiles.ts";
+import { sampleVectorRow } from "../support/sampleVectorFiles.ts";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, quantile } from "./measure.ts";
-import { LEADER_SELECTOR, measureFrameIntervals, toFullUiUrl, withPage } from "./pageHelpers.ts";
+import { importVectors, LEADER_SELECTOR, measureFrameIntervals, toFullUiUrl, withPage } from "./pageHelpers.ts";
 import { buildAndServeApp } from "./servers.ts";
 
 const RUNS = 3;
 /** Replicas start with 90% of the rows, which gives about 10,000 points. */
 const ROWS = 11_200;
-const DIMENSION = 32;
 const DRAG_MS = 4_000;
 
 async function openMap(page: Page, address: string): Promise<void> {
   await page.goto(toFullUiUrl(address));
   await page.waitForSelector(LEADER_SELECTOR);
-  await page.getByRole("button", { name: "Menu", exact: true }).click();
-  await page.getByRole("menuitem", { name: "Data" }).click();
-  await page.getByRole("menuitem", { name: "Import vectors or texts…" }).click();
-  const buffer = Buffer.from(sampleNumpyFile(ROWS, DIMENSION));
-  const file = { name: "points.npy", mimeType: "application/octet-stream", buffer };
-  await page.getByLabel(/^Choose (a|another) file/).setInputFiles(file);
-  await page.getByRole("button", { name: "Start the run" }).click();
-  await page.getByText("Started a run with points.npy.").waitFor();
+  await importVectors(page, ROWS);
   await page.keyboard.press("v");
   await page.getByRole("img", { name: /^Map of r3: [1-9]/ }).waitFor();
   await page.waitForTimeout(1_000);

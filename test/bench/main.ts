@@ -9,7 +9,9 @@
  * - `drill-against DIR`: compare the speed of drills with another checkout, which must be built.
  * - `texts-against MODULE`: compare the speed of embedding texts with a reference module.
  * - `loading DIST...`: compare the loading cost of builds.
- * - `frames DIST...`: compare the CPU time per frame of builds.
+ * - `frames DIST...`: compare the frame rate and the main thread's load of builds, with nine busy replicas.
+ * - `frames-diagram DIST...`, `frames-vectors DIST...`: the same with and without the message diagram, or with 50,000
+ *   imported vectors. For all three, `BENCH_SLOWDOWN=2` imitates a processor of half the speed.
  * - `numbers DIST`: measure the cost of dragging each what-if value in the lessons.
  */
 
@@ -20,7 +22,7 @@ import { benchmarkDownloads } from "./downloads.ts";
 import { benchmarkDrill, benchmarkDrillAgainst, benchmarkDrillGrowth, benchmarkLargeDrill } from "./drill.ts";
 import { benchmarkEmbeddingMap } from "./embeddingMap.ts";
 import { benchmarkFollowing } from "./following.ts";
-import { benchmarkFrames } from "./frames.ts";
+import { benchmarkFrames, SCENES } from "./frames.ts";
 import { benchmarkHeadless } from "./headless.ts";
 import { benchmarkHnsw } from "./hnsw.ts";
 import { benchmarkLinkSize } from "./linkSize.ts";
@@ -69,7 +71,9 @@ const ofFolders =
         ["drill-against", () => benchmarkDrillAgainst(other)],
         ["texts-against", () => benchmarkTextEmbedding(other)],
         ["loading", () => benchmarkLoading(folders)],
-        ["frames", () => benchmarkFrames(folders)],
+        ["frames", () => benchmarkFrames(folders, SCENES.stage)],
+        ["frames-diagram", () => benchmarkFrames(folders, SCENES.diagram)],
+        ["frames-vectors", () => benchmarkFrames(folders, SCENES.vectors)],
         ["numbers", () => benchmarkWhatIf(other)],
       ]).get(first ?? "");
 const asked = ofFolders === undefined ? given : [];
@@ -82,6 +86,8 @@ if (unknown.length > 0) {
     "texts-against MODULE",
     "loading DIST...",
     "frames DIST...",
+    "frames-diagram DIST...",
+    "frames-vectors DIST...",
     "numbers DIST",
   ];
   console.error(`There is no bench part ${unknown.join(", ")}; there are ${known.join(", ")}.`);

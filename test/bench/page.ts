@@ -65,7 +65,7 @@ async function virtualNow(page: Page): Promise<number> {
   return Number.parseFloat(await page.getByRole("timer", { name: "Virtual time" }).innerText());
 }
 
-interface Smoothness {
+export interface Smoothness {
   readonly framesPerSecond: number;
   readonly p95: number;
   /** Main-thread CPU utilisation in percent. */
@@ -82,7 +82,7 @@ export async function createCpuTimer(page: Page): Promise<() => Promise<number>>
   };
 }
 
-async function smoothness(page: Page, seconds: number): Promise<Smoothness> {
+export async function smoothness(page: Page, seconds: number): Promise<Smoothness> {
   const taskTime = await createCpuTimer(page);
   const [busyBefore, start] = [await taskTime(), performance.now()];
   const intervals = await measureFrameIntervals(page, seconds * 1_000);

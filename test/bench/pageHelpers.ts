@@ -1,5 +1,6 @@
 /** Playwright helpers that give each measurement a fresh page. */
 import type { Browser, Locator, Page } from "playwright-core";
+import { sampleNumpyFile } from "../support/sampleVectorFiles.ts";
 
 const VIEWPORT = { width: 1440, height: 900 };
 
@@ -55,6 +56,18 @@ export async function openAllSettings(page: Page): Promise<Locator> {
   const folded = headings.getByRole("button", { expanded: false });
   while ((await folded.count()) > 0) await folded.first().click();
   return settings;
+}
+
+/** Starts a run with `rows` imported vectors of 32 dimensions. */
+export async function importVectors(page: Page, rows: number): Promise<void> {
+  await page.getByRole("button", { name: "Menu", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Data" }).click();
+  await page.getByRole("menuitem", { name: "Import vectors or texts…" }).click();
+  const buffer = Buffer.from(sampleNumpyFile(rows, 32));
+  const file = { name: "points.npy", mimeType: "application/octet-stream", buffer };
+  await page.getByLabel(/^Choose (a|another) file/).setInputFiles(file);
+  await page.getByRole("button", { name: "Start the run" }).click();
+  await page.getByText("Started a run with points.npy.").waitFor();
 }
 
 /** Does `work` on a fresh page. */
