@@ -1,5 +1,4 @@
 /** Plane geometry for the layout of the stage: points, boxes and segments in CSS pixels. */
-import { polygonContains, polygonHull } from "d3";
 
 export interface Point {
   readonly x: number;
@@ -200,28 +199,4 @@ export function pointsAlong(corners: readonly Point[], step: number): readonly P
     nextOffset -= length;
   }
   return [...points, ...corners.slice(-1)];
-}
-
-/** Points on a circle, at most `step` apart. */
-export function pointsAround({ x, y }: Point, radius: number, step: number): readonly Point[] {
-  const count = Math.ceil((2 * Math.PI * radius) / step);
-  return Array.from({ length: count }, (_, index) => {
-    const angle = (2 * Math.PI * index) / count;
-    return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
-  });
-}
-
-/** The smallest convex polygon around the points; empty for fewer than three. */
-export function convexHull(points: readonly Point[]): readonly Point[] {
-  return polygonHull(points.map(({ x, y }) => [x, y]))?.map(([x, y]) => ({ x, y })) ?? [];
-}
-
-export function isInPolygon(polygon: readonly Point[], point: Point): boolean {
-  return (
-    polygon.length > 0 &&
-    polygonContains(
-      polygon.map(({ x, y }) => [x, y]),
-      [point.x, point.y],
-    )
-  );
 }

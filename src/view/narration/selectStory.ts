@@ -25,7 +25,7 @@ import { putFailingClientsFirst } from "./requests/failingClientStories.ts";
 import { createStoryContext, type StoryContext } from "./storyContext.ts";
 import type { Story, StoryState } from "./storyTypes.ts";
 
-export type { StageMarks, Story, StoryAction, StoryButton, StoryState } from "./storyTypes.ts";
+export type { Story, StoryAction, StoryButton, StoryState } from "./storyTypes.ts";
 
 const STARTING_STORY: Story = {
   headline: "The replicas are starting.",

@@ -1,5 +1,5 @@
 /** Queries the run's history up to the playhead: events, commands and recent losses. */
-import type { Address, ReplicaId } from "../../base/ids.ts";
+import type { ReplicaId } from "../../base/ids.ts";
 import type { Command } from "../../model/protocol/commands.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { hasEffect, isFaultKind } from "../../model/protocol/faults/faultTable.ts";
@@ -47,17 +47,6 @@ export function isPartitionCommand(command: Command): boolean {
 /** True if the command stops a replica from participating. */
 export function disablesReplica(command: Command): boolean {
   return hasEffect(command, "stop", "stall", "disconnect");
-}
-
-/** Returns the sides of the last partition once it has healed. Undefined if it affected only a single link. */
-export function getHealedPartition(
-  { executedCommands }: StoryHistory,
-  blockedLinks: readonly unknown[],
-): readonly (readonly Address[])[] | undefined {
-  const last = executedCommands.findLast(({ command }) => isPartitionCommand(command))?.command;
-  if (last === undefined || blockedLinks.length > 0) return undefined;
-  if (last.kind === "partition") return last.groups;
-  return last.kind === "isolate" ? [[last.replicaId]] : undefined;
 }
 
 export function hasExecuted({ executedCommands }: StoryHistory, matches: (command: Command) => boolean): boolean {

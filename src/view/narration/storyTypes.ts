@@ -1,6 +1,6 @@
 /** The data types of a story, which is the narration shown beside the stage, and of its buttons. */
 
-import type { Address, ReplicaId } from "../../base/ids.ts";
+import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { ReplicationMode } from "../../model/protocol/config/config.ts";
@@ -61,14 +61,6 @@ export interface StoryButton {
   readonly action: StoryAction;
 }
 
-/** Something in the past that a story still mentions, so that the stage continues to draw it. */
-export interface StageMarks {
-  /** The sides of a partition that has healed. */
-  readonly healedGroups?: readonly (readonly Address[])[];
-  /** The number of lost writes, and the only replica that had them. */
-  readonly lostWrites?: { readonly from: ReplicaId; readonly count: number };
-}
-
 /** One story: what happened, why, and a question with a button to try something next. */
 export interface Story {
   readonly headline: string;
@@ -93,7 +85,8 @@ export interface Story {
   readonly subjectId?: ReplicaId;
   /** True when the logs on the stage show what the sentence says. Their cells then show term numbers. */
   readonly showsLogTerms?: true;
-  readonly stageMarks?: StageMarks;
+  /** The only replica that had the lost writes, which the stage marks. */
+  readonly lossHolder?: ReplicaId;
   /** True if the sentence says that writes are at risk. The counters are then amber even before the first such write. */
   readonly warnsOfLoss?: true;
   /** True if the reason says how to prevent a loss. A run from the drill then ends with it. */

@@ -2,17 +2,15 @@
  * Computes the line drawn for a network partition. It crosses every link between groups and no other. If the groups are
  * interleaved, no such line exists, and each blocked link gets a short mark instead.
  */
-import { type Address, CONTROLLER } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
 import {
   type Box,
   clampBetween,
   cornersOf,
-  distanceToSegment,
   inflateBox,
   movePoint,
   type Point,
   pointsAlong,
-  pointsAround,
   type Segment,
   segmentIntersectsBox,
   segmentsCross,
@@ -25,12 +23,12 @@ import {
   pointOnPath,
   withPartitionCrossing,
 } from "../network/linkPaths.ts";
-import { CLIENT_COLUMNS_THRESHOLD } from "../stage/clientColumns.ts";
-import type { StageFit } from "../stage/fitToViewport.ts";
+import { CLIENT_COLUMN_WIDTH } from "../stage/clientSlots.ts";
 import type { Obstacles } from "../stage/freeSpace.ts";
-import { type ClientPlacement, clientBoxes } from "../stage/labelPlacement.ts";
+import type { StageFigures } from "../stage/stageLayout.ts";
 import { PARTITION_EDGE_WIDTH } from "../stage/stageSizes.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
+import { placeTag } from "./tagPlacement.ts";
 import { traceVoronoiBorder, type VoronoiSite } from "./voronoiBorder.ts";
 
 export interface PartitionBoundary {
@@ -40,7 +38,15 @@ export interface PartitionBoundary {
   readonly marks: readonly (readonly Point[])[];
   /** Width without the edges. */
   readonly width: number;
+  /** The box of the word "partition", on a line. Undefined if it would cover something. */
+  readonly label: Box | undefined;
 }
+
+/** The label with the partition's age, and without. */
+export const PARTITION_LABEL_SIZES = [
+  { width: 116, height: 18 },
+  { width: 62, height: 18 },
+] as const;
 
 const MIN_WIDTH = 4;
 /** Distance between the points sampled along an element's outline. */
@@ -52,72 +58,64 @@ const MARK_POSITIONS = [0.5, 0.44, 0.56, 0.38, 0.62];
 /** Returns undefined if the partition blocks none of `links`, whether or not they are drawn. */
 export function computePartitionBoundary(
   groups: readonly (readonly Address[])[],
-  fit: StageFit,
+  figures: StageFigures,
   links: readonly DrawnLink[],
   obstacles: Obstacles,
 ): PartitionBoundary | undefined {
   const sideOf = (address: Address) => partitionGroupIndex(groups, address);
   // The lines of clients in columns are not drawn.
-  const isClientLink = ({ from }: DrawnLink) => fit.clientPlacements.some(({ clientId }) => clientId === from);
-  const drawnLinks = fit.clientArrangement === "columns" ? links.filter((link) => !isClientLink(link)) : links;
+  const isClientLink = ({ from }: DrawnLink) => isClient(from);
+  const drawnLinks = figures.clientPlaces === "columns" ? links.filter((link) => !isClientLink(link)) : links;
   const isSevered = ({ from, to }: DrawnLink) => sideOf(from) !== sideOf(to);
   if (!links.some(isSevered)) return undefined;
   const severedLinks = drawnLinks.filter(isSevered);
-  const width = clampBetween(5, 11 * fit.sizes.scale, 14);
+
+  const width = clampBetween(5, figures.sizes.linkLength / 8, 14);
   const severedReplicaLinks = severedLinks.filter((link) => !isClientLink(link));
   const intactLinks = drawnLinks.filter((link) => !severedReplicaLinks.includes(link));
-  const computeBand = (candidateFit: StageFit) =>
-    continuousBoundary(sideOf, candidateFit, severedReplicaLinks, intactLinks, obstacles, width);
-  // With few clients in columns, try to keep each on its own side of the line.
-  const hasFewColumnClients =
-    fit.clientArrangement === "columns" && fit.clientPlacements.length < CLIENT_COLUMNS_THRESHOLD;
-  const fallbackBand = hasFewColumnClients ? computeBand({ ...fit, clientArrangement: "between" }) : undefined;
+  const computeBand = (regions: StageFigures["regions"]) =>
+    continuousBoundary(sideOf, { ...figures, regions }, severedReplicaLinks, intactLinks, width);
   // The line runs between the regions' boxes if it can, and otherwise through them.
-  const band =
-    fit.shape === "row"
-      ? undefined
-      : (fallbackBand ?? computeBand(fit) ?? (fit.regionBoxes && computeBand({ ...fit, regionBoxes: undefined })));
+  const band = computeBand(figures.regions) ?? (figures.regions.length > 0 ? computeBand([]) : undefined);
   const markedLinks = band === undefined ? severedLinks : severedLinks.filter(isClientLink);
   const marks = markedLinks.flatMap((link) => crossingMark(link, band?.width ?? width, obstacles));
-  return { lines: [], width, ...band, marks };
+  // The label stands near the upper end of a line, where few links cross it. Marks have theirs at a side of the stage.
+  const downwardLines = band?.lines.map((line) =>
+    (line[0]?.y ?? 0) > (line.at(-1)?.y ?? 0) ? line.toReversed() : line,
+  );
+  const inset = PARTITION_LABEL_SIZES[0].width / 2 + 4;
+  const sides = [inset, obstacles.size.width - inset].map((x) => [0, obstacles.size.height].map((y) => ({ x, y })));
+  const label = placeTag([...(downwardLines ?? []), ...sides], obstacles, PARTITION_LABEL_SIZES);
+  return { lines: [], width, ...band, marks, label };
 }
 
 /** Finds a line that crosses all links in `severedReplicaLinks` and none in `intactLinks`, if one exists. */
 function continuousBoundary(
   sideOf: (address: Address) => number,
-  fit: StageFit,
+  { size, replicas, clients, clientPlaces, controller, regions }: StageFigures,
   severedReplicaLinks: readonly DrawnLink[],
   intactLinks: readonly DrawnLink[],
-  { size }: Obstacles,
   widest: number,
-): Omit<PartitionBoundary, "marks"> | undefined {
+): Pick<PartitionBoundary, "lines" | "width"> | undefined {
   const intactPaths = intactLinks.map(({ to, path }) => ({ side: sideOf(to), segments: flattenPath(path) }));
   const isInterleaved = intactPaths.some((path) =>
     intactPaths.some((otherPath) => path.side < otherPath.side && doSegmentsCross(path.segments, otherPath.segments)),
   );
   if (severedReplicaLinks.length === 0 || isInterleaved) return undefined;
-  const { positions, cards, sizes, area } = fit;
-  const clientPlacements: readonly ClientPlacement[] = fit.clientArrangement === "columns" ? [] : fit.clientPlacements;
   const toSites = (side: number, points: readonly Point[]) => points.map(({ x, y }): VoronoiSite => ({ x, y, side }));
   // Add the corners, which evenly spaced samples could miss and the line would then clip.
   const outline = (box: Box) => [...cornersOf(box), ...pointsAlong([...cornersOf(box), box], SAMPLE_SPACING)];
   const sites = [
-    ...positions.flatMap((position) =>
-      toSites(
-        sideOf(position.replicaId),
-        pointsAround(position, (position.offRingSizes ?? sizes).outerRadius, SAMPLE_SPACING),
-      ),
-    ),
-    ...(fit.controller ? toSites(sideOf(CONTROLLER), outline(fit.controller)) : []),
-    ...(fit.regionBoxes ?? []).flatMap(({ replicas, box }) => {
-      const [side, ...otherSides] = new Set(replicas.map(sideOf));
+    ...replicas.flatMap(({ replicaId, box }) => toSites(sideOf(replicaId), outline(inflateBox(box, 1)))),
+    ...(controller ? toSites(sideOf(CONTROLLER), outline(controller)) : []),
+    ...regions.flatMap(({ replicas: ids, box }) => {
+      const [side, ...otherSides] = new Set(ids.map(sideOf));
       return side === undefined || otherSides.length > 0
         ? []
         : toSites(side, outline(inflateBox(box, -PARTITION_EDGE_WIDTH)));
     }),
-    ...cards.flatMap((card) => toSites(sideOf(card.replica.replicaId), outline(card))),
-    ...clientPlacements.flatMap((client) =>
-      toSites(sideOf(client.homeReplica.replicaId), clientBoxes(client).flatMap(outline)),
+    ...(clientPlaces === "columns" ? [] : clients).flatMap(({ anchorReplica, box }) =>
+      toSites(sideOf(anchorReplica), outline(box)),
     ),
     ...intactPaths.flatMap(({ side, segments }) =>
       segments.flatMap(({ a, b }) => toSites(side, pointsAlong([a, b], SAMPLE_SPACING))),
@@ -126,7 +124,10 @@ function continuousBoundary(
   const step = Math.max(SAMPLE_SPACING, (size.width + size.height) / 250);
   // The line ends beyond the stage's edge, or just short of the client columns.
   const stage = inflateBox({ x: 0, y: 0, width: size.width, height: size.height }, 3 * step);
-  const frame = fit.clientArrangement === "columns" ? { ...stage, x: area.x + 4, width: area.width - 8 } : stage;
+  const frame =
+    clientPlaces === "columns"
+      ? { ...stage, x: CLIENT_COLUMN_WIDTH, width: size.width - 2 * CLIENT_COLUMN_WIDTH }
+      : stage;
   const { lines, clearance } = traceVoronoiBorder(sites, frame, step, widest / 2 + PARTITION_EDGE_WIDTH);
   const boundarySegments = lines.flatMap(segmentsOf);
   const width = Math.min(widest, 2 * clearance - PARTITION_EDGE_WIDTH);
@@ -144,7 +145,7 @@ function doSegmentsCross(segments: readonly Segment[], otherSegments: readonly S
 }
 
 /** Returns a short mark perpendicular to the link, or nothing if it would touch another element. */
-function crossingMark({ path }: DrawnLink, width: number, { discs, boxes }: Obstacles): readonly (readonly Point[])[] {
+function crossingMark({ path }: DrawnLink, width: number, { boxes }: Obstacles): readonly (readonly Point[])[] {
   const halfWidth = (width + PARTITION_EDGE_WIDTH) / 2;
   const marks = MARK_LENGTHS.flatMap((length) =>
     MARK_POSITIONS.map((fraction): Segment => {
@@ -152,10 +153,8 @@ function crossingMark({ path }: DrawnLink, width: number, { discs, boxes }: Obst
       return { a: movePoint(point, { x: -y, y: x }, length / 2), b: movePoint(point, { x: y, y: -x }, length / 2) };
     }),
   );
-  const mark = marks.find(
-    (segment) =>
-      boxes.every((box) => !segmentIntersectsBox(segment, inflateBox(box, halfWidth))) &&
-      discs.every((disc) => distanceToSegment(disc, segment) >= disc.radius + halfWidth),
+  const mark = marks.find((segment) =>
+    boxes.every((box) => !segmentIntersectsBox(segment, inflateBox(box, halfWidth))),
   );
   return mark === undefined ? [] : [[mark.a, mark.b]];
 }

@@ -19,7 +19,7 @@ export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): Dra
   const positions: readonly (readonly [Address, Point])[] = [
     ...layout.replicas.map((replica): [Address, Point] => [replica.replicaId, replica]),
     ...(layout.controller ? [[CONTROLLER, centreOf(layout.controller)] as const] : []),
-    ...layout.clients.map((client): [Address, Point] => [client.clientId, centreOf(client.clientBox)]),
+    ...layout.clients.map((client): [Address, Point] => [client.clientId, centreOf(client.box)]),
   ];
   const isFirst = (point: Point) => crossProduct(a, b, point) > 0;
   const firstReplica = layout.replicas[0];

@@ -1,15 +1,14 @@
 /**
  * Derives how far from the others a replica is drawn from its link latencies, which come from the `distance` command
- * and from per-link overrides. Clusters with regions use `regionMap.ts` instead.
+ * and from per-link overrides. Regions have their own distances.
  */
 import type { ReplicaId } from "../../../base/ids.ts";
 import { type Micros, micros, millis, ZERO } from "../../../base/units.ts";
-import type { NetworkConfig } from "../../../model/protocol/config/config.ts";
+import type { NetworkConfig, Region } from "../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
-import { roundTrip } from "../../../model/protocol/network/roundTrips.ts";
+import { type RegionRoundTrip, regionRoundTrips, roundTrip } from "../../../model/protocol/network/roundTrips.ts";
 import { clampBetween, type Point } from "../geometry.ts";
 import type { DistantReplica, StageInput } from "../stage/stageInput.ts";
-import { distantRegionGaps } from "./regionMap.ts";
 
 /** The distances that the user can give a replica, expressed as extra one-way latency. */
 export const LATENCY_STEPS: readonly Micros[] = [ZERO, millis(20), millis(40), millis(80)];
@@ -52,6 +51,19 @@ export function latencyToNearestReplica(
     .filter((otherReplica) => otherReplica !== replicaId)
     .map((candidate) => roundTrip(frame.config.network, replicaId, candidate) / 2 + assignedLatency(frame, candidate));
   return micros(extraLatency + Math.min(...latencies));
+}
+
+/** Regions count as distant if the round trip between them is at least this many times that within a region. */
+const MIN_LATENCY_RATIO = 2;
+
+/** The round trips between all pairs of regions; empty when they are hardly longer than those within a region. */
+export function distantRegionGaps(network: NetworkConfig, regions: readonly Region[]): readonly RegionRoundTrip[] {
+  if (regions.length < 2) return [];
+  const innerRoundTrips = regions.flatMap(({ replicas }) =>
+    replicas.flatMap((from, index) => replicas.slice(index + 1).map((to) => roundTrip(network, from, to))),
+  );
+  const gaps = regionRoundTrips(network, regions);
+  return gaps.every((gap) => gap.roundTrip > MIN_LATENCY_RATIO * Math.max(0, ...innerRoundTrips)) ? gaps : [];
 }
 
 /** Adds the distances between regions, the distant replicas and the dragged replica to the layout input. */

@@ -1,13 +1,24 @@
-/** Positions latency and rate labels beside their links, clear of passing messages. */
-import type { Address } from "../../../base/ids.ts";
-import type { Micros } from "../../../base/units.ts";
-import { type Box, boxCentredAt, centreOf, direction, movePoint, overlapArea, type Point } from "../geometry.ts";
-import { countLinksUnder, findBestFreeBox, type Obstacles } from "../stage/freeSpace.ts";
-import { type DrawnLink, type LinkPath, pointOnPath } from "./linkPaths.ts";
+/** Decides which links show their latency, and positions the labels of all links. */
+
+import { type Address, isClient } from "../../../base/ids.ts";
+import { addTime, type Micros, ZERO } from "../../../base/units.ts";
+import {
+  type Box,
+  boxCentredAt,
+  centreOf,
+  direction,
+  movePoint,
+  overlapArea,
+  type Point,
+  segmentIntersectsBox,
+} from "../geometry.ts";
+import { addObstacles, isBoxFree, type Obstacles } from "../stage/freeSpace.ts";
+import type { StageMembers } from "../stage/stageInput.ts";
+import { type DrawnLink, flattenPath, type LinkPath, linkPathLength, pointOnPath } from "./linkPaths.ts";
 
 export interface LinkLayout extends DrawnLink, LabelledLink {
   /** Usual round trip between the regions of the link's two ends; absent within a region. */
-  readonly regionRoundTrip?: Micros;
+  readonly regionRoundTrip?: Micros | undefined;
   /** True for the single link that shows the round trip between its two regions. */
   readonly showsRegionRoundTrip?: boolean;
   /** Latency added to the configured one because an endpoint is distant. */
@@ -22,59 +33,79 @@ interface LabelledLink {
   readonly hasRoomForRate: boolean;
 }
 
-/** Labels of long-distance links, which are placed before all other link labels. */
-export interface DistanceLabels {
-  readonly overridesByLink: ReadonlyMap<DrawnLink, Partial<LinkLayout>>;
-  /** The obstacles on the stage, including these labels. */
-  readonly obstacles: Obstacles;
-}
-
 /** Fits a label such as "70.5 ms". */
 const LABEL_SIZE = { width: 62, height: 20 };
-/** Candidate label positions, as fractions of the link's length. */
-const LABEL_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.25, 0.75];
-const LABEL_OFFSETS = [0, 14, 30, 50];
+/** The places of a label along its link, best first. */
+const LABEL_FRACTIONS = [0.5, 0.35, 0.65];
+/** More latency labels than this would only repeat the same value. */
+const MAX_LABELS_PER_REPLICA = 2;
 
 export function labelBox(centre: Point): Box {
   return boxCentredAt(centre, LABEL_SIZE);
 }
 
-/** Returns the free label box nearest the link, if any. At equal distance, prefers a box clear of those in `siblings`. */
-export function placeLinkLabel(path: LinkPath, obstacles: Obstacles, siblings: readonly Box[] = []): Box | undefined {
+/** A label stands beside its link, clear of passing messages, or else on the link. */
+function placeLinkLabel(path: LinkPath, obstacles: Obstacles): Box | undefined {
   const { x, y } = direction(path.a, path.b);
-  const baseOffset = (Math.abs(y) * LABEL_SIZE.width + Math.abs(x) * LABEL_SIZE.height) / 2 + 5;
-  // As a last resort, put the label on the link itself.
-  for (const offset of [...LABEL_OFFSETS.map((extraOffset) => baseOffset + extraOffset), 0]) {
-    const candidates = LABEL_FRACTIONS.flatMap((fraction) =>
-      [1, -1].map((side) => labelBox(movePoint(pointOnPath(path, fraction), { x: -y, y: x }, side * offset))),
-    );
-    const clearCandidates = candidates.filter((candidate) =>
-      siblings.every((otherBox) => overlapArea(candidate, otherBox) === 0),
-    );
-    const box =
-      findBestFreeBox(clearCandidates, obstacles) ??
-      (clearCandidates.length < candidates.length ? findBestFreeBox(candidates, obstacles) : undefined);
-    if (box !== undefined) return box;
-  }
-  return undefined;
+  const offset = (Math.abs(y) * LABEL_SIZE.width + Math.abs(x) * LABEL_SIZE.height) / 2 + 5;
+  return [offset, -offset, 0]
+    .flatMap((side) => LABEL_FRACTIONS.map((fraction) => movePoint(pointOnPath(path, fraction), { x: -y, y: x }, side)))
+    .map(labelBox)
+    .find((box) => isBoxFree(box, obstacles));
 }
 
-/** Places every link's label clear of `obstacles`. */
-export function withLabels(
-  links: readonly DrawnLink[],
-  { overridesByLink, obstacles }: DistanceLabels,
-): readonly LinkLayout[] {
-  /** Labels placed so far, by sender. A replica's links are often slow together, so their labels must not overlap. */
-  const labels = new Map<Address, readonly Box[]>();
-  return links.map((link) => {
-    const siblings = labels.get(link.from) ?? [];
-    const box = placeLinkLabel(link.path, obstacles, siblings);
-    if (box !== undefined) labels.set(link.from, [...siblings, box]);
+/** The distant replicas at the ends of a link. A client is as far away as its home. */
+function listDistantEnds({ from, to }: DrawnLink, { distantReplicas = [], clients }: StageMembers) {
+  const ends = [from, to].map((end) => clients.find(({ clientId }) => clientId === end)?.homeReplica ?? end);
+  return ends[0] === ends[1] ? [] : distantReplicas.filter(({ replicaId }) => ends.includes(replicaId));
+}
+
+/**
+ * The shortest link between two regions shows their round trip, and the shortest links of a distant replica show its
+ * latency. The returned obstacles include these labels. All other labels appear only with a fault or a high rate.
+ */
+export function labelLinks(
+  drawnLinks: readonly DrawnLink[],
+  members: StageMembers,
+  figureObstacles: Obstacles,
+): { readonly links: readonly LinkLayout[]; readonly obstacles: Obstacles } {
+  const regionOf = (end: Address) => members.regions?.findIndex(({ replicas }) => replicas.some((id) => id === end));
+  let obstacles = figureObstacles;
+  const labelledSubjects: unknown[] = [];
+  const countLabels = (subject: unknown): number => labelledSubjects.filter((other) => other === subject).length;
+  const distances = new Map<DrawnLink, Partial<LinkLayout>>();
+  for (const link of drawnLinks.toSorted((a, b) => linkPathLength(a.path) - linkPathLength(b.path))) {
+    const regions = [regionOf(link.from), regionOf(link.to)];
+    const trip = members.regionRoundTrips?.find(({ between }) => between.every((region) => regions.includes(region)));
+    const distantEnds = listDistantEnds(link, members);
+    const needsLabel =
+      (trip !== undefined && countLabels(trip) === 0) ||
+      (!isClient(link.from) && distantEnds.some((end) => countLabels(end) < MAX_LABELS_PER_REPLICA));
+    const box = needsLabel ? placeLinkLabel(link.path, obstacles) : undefined;
+    if (box !== undefined) labelledSubjects.push(trip, ...distantEnds);
+    obstacles = addObstacles(obstacles, [box]);
+    const extraLatency = distantEnds.reduce((sum, end) => addTime(sum, end.extraLatency), ZERO);
+    distances.set(link, {
+      regionRoundTrip: trip?.roundTrip,
+      ...(distantEnds.length > 0 && { extraLatency, showsLatency: box !== undefined }),
+      ...(box && { labelCentre: centreOf(box), hasRoomForRate: false, showsRegionRoundTrip: trip !== undefined }),
+    });
+  }
+  const lines = drawnLinks.flatMap(({ path }) => flattenPath(path));
+  // A replica's links are often slow together, so their labels avoid each other.
+  const placedLabels: { readonly link: DrawnLink; readonly box: Box | undefined }[] = [];
+  const links = drawnLinks.map((link): LinkLayout => {
+    const siblings = placedLabels.filter((label) => label.link.from === link.from || label.link.to === link.to);
+    const siblingBoxes = siblings.map((label) => label.box);
+    const box =
+      placeLinkLabel(link.path, addObstacles(obstacles, siblingBoxes)) ?? placeLinkLabel(link.path, obstacles);
+    placedLabels.push({ link, box });
     const labelCentre = box === undefined ? pointOnPath(link.path, 0.5) : centreOf(box);
-    const hasRoomForRate =
-      box !== undefined && countLinksUnder(boxCentredAt(labelCentre, RATE_LABEL_SIZE), obstacles) === 0;
-    return { ...link, labelCentre, hasRoomForRate, ...overridesByLink.get(link) };
+    const rateBox = boxCentredAt(labelCentre, RATE_LABEL_SIZE);
+    const hasRoomForRate = box !== undefined && !lines.some((line) => segmentIntersectsBox(line, rateBox));
+    return { ...link, labelCentre, hasRoomForRate, ...distances.get(link) };
   });
+  return { links, obstacles };
 }
 
 /** Fits a rate such as "120/s". */

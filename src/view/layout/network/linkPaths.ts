@@ -1,15 +1,16 @@
 /** The paths of messages between replicas and clients, straight unless another replica is in the way. */
+import { range, sum } from "d3";
 import type { Address } from "../../../base/ids.ts";
 import {
   type Box,
-  type Circle,
   centreOf,
   centroid,
   crossProduct,
   direction,
   distance,
-  distanceToSegment,
   edgeTowards,
+  gapBetween,
+  inflateBox,
   interpolatePoint,
   intersectionFraction,
   midpoint,
@@ -35,59 +36,49 @@ export interface DrawnLink {
 }
 
 /** Candidate distances between the straight line and the curve's control point. */
-const BEND_OFFSETS = [12, 24, 40, 60, 90, 130, 190, 260];
+const BEND_OFFSETS = [12, 24, 40, 60, 90, 130, 190, 260, 340];
+const OVERLAP_SAMPLES = 32;
 const LENGTH_SAMPLES = 12;
 /** Number of straight lines that approximate a curved path. */
 const CURVE_SEGMENTS = 8;
 
 /**
- * Routes a link between two replicas (circles) or clients (boxes), stopping `gap` short of each. The path curves around
- * any of `discs` in its way, preferably towards the stage's centre. Only curves accepted by `isAllowed` are used. If
- * none is clear, returns the path with the least overlap.
+ * Routes a link between two boxes, stopping `gap` short of each. The path curves around any of `otherBoxes` in its way,
+ * preferably towards their middle. Only curves accepted by `isAllowed` are used. If none is clear, returns the path
+ * with the least overlap.
  */
 export function routeLink(
-  from: Circle | Box,
-  to: Circle | Box,
-  discs: readonly Circle[],
+  from: Box,
+  to: Box,
+  otherBoxes: readonly Box[],
   gap: number,
   isAllowed: (bentPath: LinkPath) => boolean,
 ): LinkPath {
-  const [start, end] = [centreOfEnd(from), centreOfEnd(to)];
+  const [start, end] = [centreOf(from), centreOf(to)];
   const pathThrough = (controlPoint: Point | undefined): LinkPath => ({
-    a: exitPoint(from, controlPoint ?? end, gap),
-    b: exitPoint(to, controlPoint ?? start, gap),
+    a: edgeTowards(inflateBox(from, gap), controlPoint ?? end),
+    b: edgeTowards(inflateBox(to, gap), controlPoint ?? start),
     controlPoint,
     partitionFraction: undefined,
   });
-  const clearanceOf = (path: LinkPath) =>
-    Math.min(
-      0,
-      ...flattenPath(path).flatMap((segment) => discs.map((disc) => distanceToSegment(disc, segment) - disc.radius)),
-    );
+  const measureOverlap = (path: LinkPath): number =>
+    sum(range(1, OVERLAP_SAMPLES), (sample) => {
+      const point = { ...pointOnPath(path, sample / OVERLAP_SAMPLES), width: 0, height: 0 };
+      return sum(otherBoxes, (box) => Math.max(0, -gapBetween(point, box)));
+    });
   const straightPath = pathThrough(undefined);
-  if (clearanceOf(straightPath) === 0) return straightPath;
+  let best = { path: straightPath, overlap: measureOverlap(straightPath) };
+  if (best.overlap === 0) return straightPath;
+
   const { x, y } = direction(start, end);
-  const inwardSign = crossProduct(start, end, centroid(discs)) < 0 ? -1 : 1;
-  const bends = BEND_OFFSETS.flatMap((bend) => [inwardSign * bend, -inwardSign * bend]);
-  let best = { path: straightPath, clearance: clearanceOf(straightPath) };
-  for (const bend of bends) {
+  const inwardSign = crossProduct(start, end, centroid(otherBoxes.map(centreOf))) < 0 ? -1 : 1;
+  for (const bend of BEND_OFFSETS.flatMap((offset) => [inwardSign * offset, -inwardSign * offset])) {
     const path = pathThrough(movePoint(midpoint(start, end), { x: -y, y: x }, bend));
-    const clearance = clearanceOf(path);
-    if (clearance > best.clearance && isAllowed(path)) best = { path, clearance };
-    if (best.clearance === 0) break;
+    const overlap = measureOverlap(path);
+    if (overlap < best.overlap && isAllowed(path)) best = { path, overlap };
+    if (best.overlap === 0) break;
   }
   return best.path;
-}
-
-function centreOfEnd(end: Circle | Box): Point {
-  return "radius" in end ? end : centreOf(end);
-}
-
-function exitPoint(end: Circle | Box, target: Point, gap: number): Point {
-  const heading = direction(centreOfEnd(end), target);
-  return "radius" in end
-    ? movePoint(end, heading, end.radius + gap)
-    : movePoint(edgeTowards(end, target), heading, gap / 2);
 }
 
 /** The point on a link's path at `fraction` of its length, from 0 to 1. */

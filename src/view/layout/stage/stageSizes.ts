@@ -1,9 +1,9 @@
 /**
- * Derives every size on the stage from a display variant and a scale, which `fitToViewport.ts` chooses. Sizes are in
- * stage units, in which the smallest font size is 13.
+ * The few sizes that a replica's box can have, and the rows inside it. Lengths are in stage units, in which the
+ * smallest font size is 13.
  */
 
-import { clampBetween } from "../geometry.ts";
+import type { Box } from "../geometry.ts";
 
 export interface StageSize {
   readonly width: number;
@@ -18,260 +18,137 @@ export function convertToStageUnits({ width, height }: StageSize, growth: number
 /** Level of detail: protocol marks, the plain drawing, or the plain drawing on a projector. */
 export type StageScope = "all" | "plain" | "presented";
 
-/** The content of a replica's card. `short`: name, log. `mini`: name, small log. `plain`: log, queue and lag. */
-export type CardDetail = "full" | "short" | "mini" | "plain";
-
-/** The part of a card that shows the replica's version of the followed item. */
-export interface CopySpace extends StageSize {
-  readonly textSize: number;
-  /** True if two versions stand above each other, rather than side by side. */
-  readonly isCompact: boolean;
-}
-
-/** One way to draw replicas and clients, with more or less text. */
-export interface DisplayVariant {
-  readonly detail: CardDetail;
-  readonly visibleParts: "words" | "log" | "nothing";
-  /** True if a card fits only one short word. */
-  readonly isTerse: boolean;
-  /** True if a plain card is only as wide as its label for lag and queue. */
-  readonly isNarrow: boolean;
-  /** True when a card has a line for the commit index and the number of vectors, not only for problems. */
-  readonly hasNote: boolean;
-  /** Lines that a plain card reserves for lag and queue. With too few, lag and queue take the title's line too. */
-  readonly backlogLines: 0 | 1 | 2;
-  /** Font size of a plain card. */
-  readonly textSize: number;
-  /** The space reserved for the caption about a client's last request. */
-  readonly clientLabel?: StageSize | undefined;
-  /** Defined while an item is followed. */
-  readonly copySpace?: CopySpace | undefined;
-  /** True if the followed item's label replaces the log. */
-  readonly hidesLog?: boolean;
-  /**
-   * Score multiplier. The most detailed variant wins until its scale falls below this fraction of this variant's scale.
-   */
-  readonly score: number;
-  /** Minimum glyph scale for this amount of text. */
-  readonly minScale: number;
-}
-
 export const SMALL_TEXT_SIZE = 13;
-export const LARGE_TEXT_SIZE = 17;
+export const LOG_CELLS = 10;
+/** Least width of a log cell that shows a number. */
+export const MIN_DIGIT_WIDTH = 12;
+/** Combined width of a partition line's two outlines, and the minimum gap between them. */
+export const PARTITION_EDGE_WIDTH = 3;
+/** In a larger cluster, the links between neighbours are shorter, and those between followers fainter. */
+export const SMALL_CLUSTER_SIZE = 5;
 
-export const BASE_VARIANT = {
-  visibleParts: "words",
-  isTerse: false,
-  isNarrow: false,
-  hasNote: false,
-  backlogLines: 0,
-  textSize: SMALL_TEXT_SIZE,
-  minScale: 0.5,
-} as const;
-const TERSE_VARIANT = { ...BASE_VARIANT, isTerse: true, minScale: 0.24 } as const;
-
-/** Ordered from most to least detailed. */
-const DETAILED_VARIANTS: readonly DisplayVariant[] = [
-  { ...BASE_VARIANT, detail: "full", hasNote: true, clientLabel: { width: 184, height: 40 }, minScale: 0.85, score: 1 },
-  { ...BASE_VARIANT, detail: "full", hasNote: true, score: 0.88 },
-  { ...BASE_VARIANT, detail: "full", score: 0.78 },
-  { ...BASE_VARIANT, detail: "short", hasNote: true, score: 0.55 },
-  { ...TERSE_VARIANT, detail: "mini", score: 0.46 },
-  { ...TERSE_VARIANT, detail: "mini", visibleParts: "log", score: 0.3 },
-  { ...TERSE_VARIANT, detail: "mini", visibleParts: "nothing", minScale: 0.18, score: 0.17 },
-];
-
-const PLAIN_VARIANTS: readonly DisplayVariant[] = [
-  { ...BASE_VARIANT, detail: "plain", backlogLines: 2, textSize: LARGE_TEXT_SIZE, minScale: 0.85, score: 1.25 },
-  { ...BASE_VARIANT, detail: "plain", backlogLines: 2, textSize: 15, minScale: 0.8, score: 1.16 },
-  { ...BASE_VARIANT, detail: "plain", backlogLines: 1, textSize: 15, score: 1.06 },
-  { ...BASE_VARIANT, detail: "plain", backlogLines: 1, minScale: 0.48, score: 1 },
-  { ...BASE_VARIANT, detail: "plain", backlogLines: 1, isNarrow: true, minScale: 0.55, score: 0.84 },
-  { ...BASE_VARIANT, detail: "plain", textSize: 15, score: 0.88 },
-  { ...BASE_VARIANT, detail: "plain", score: 0.82 },
-  { ...TERSE_VARIANT, detail: "plain", backlogLines: 2, score: 0.76 },
-  { ...TERSE_VARIANT, detail: "plain", backlogLines: 1, score: 0.66 },
-  { ...TERSE_VARIANT, detail: "plain", score: 0.43 },
-  { ...TERSE_VARIANT, detail: "plain", visibleParts: "log", score: 0.32 },
-  { ...TERSE_VARIANT, detail: "plain", visibleParts: "nothing", minScale: 0.18, score: 0.18 },
-];
-
-/** Whether a card has lines for lag and queue in addition to the line for the role. */
-export function hasBacklogSpace({ isTerse, backlogLines }: Pick<DisplayVariant, "isTerse" | "backlogLines">): boolean {
-  return backlogLines >= (isTerse ? 2 : 1);
+export interface BoxSize extends StageSize {
+  readonly name: "large" | "medium" | "small" | "low" | "compact" | "mini" | "plain" | "dot";
+  readonly headerHeight: number;
+  /** 0 in a box that is only a header. */
+  readonly footerHeight: number;
+  readonly pileWidth: number;
+  /** The shortest link between three replicas on which a labelled message can be seen to move. */
+  readonly linkLength: number;
 }
 
-/** A presentation enlarges the whole stage, so the smallest text is large enough. */
-const PRESENTED_VARIANTS = PLAIN_VARIANTS.filter(
-  (variant) => variant.textSize === SMALL_TEXT_SIZE && !hasBacklogSpace(variant),
-);
+/** Largest first. A `low` box suits a presentation, and a `compact` box a phone. */
+export const BOX_SIZES: readonly BoxSize[] = [
+  { name: "large", width: 232, height: 190, headerHeight: 32, footerHeight: 26, pileWidth: 26, linkLength: 120 },
+  { name: "medium", width: 188, height: 150, headerHeight: 26, footerHeight: 22, pileWidth: 20, linkLength: 96 },
+  { name: "small", width: 152, height: 118, headerHeight: 22, footerHeight: 20, pileWidth: 16, linkLength: 72 },
+  { name: "low", width: 152, height: 86, headerHeight: 20, footerHeight: 19, pileWidth: 16, linkLength: 72 },
+  { name: "compact", width: 118, height: 90, headerHeight: 20, footerHeight: 19, pileWidth: 12, linkLength: 56 },
+  { name: "mini", width: 88, height: 66, headerHeight: 18, footerHeight: 18, pileWidth: 8, linkLength: 44 },
+];
 
-/** Each scope's variants, and its maximum scale for a cluster of three replicas. */
-export const STAGE_SCOPES: Readonly<
-  Record<StageScope, { readonly variants: readonly DisplayVariant[]; readonly maxScale: number }>
-> = {
-  all: { variants: DETAILED_VARIANTS, maxScale: 1.3 },
-  plain: { variants: PLAIN_VARIANTS, maxScale: 1.5 },
-  presented: { variants: PRESENTED_VARIANTS, maxScale: 1.5 },
-};
+/** For clusters in which no box with contents fits. A plain box has a name and a term, and a dot only a colour. */
+export const PLAIN_SIZES: readonly BoxSize[] = [
+  { name: "plain", width: 58, height: 36, headerHeight: 36, footerHeight: 0, pileWidth: 0, linkLength: 30 },
+  { name: "dot", width: 16, height: 14, headerHeight: 14, footerHeight: 0, pileWidth: 0, linkLength: 8 },
+];
 
-export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof computeGlyphSizes>> {
+/** What the boxes must show besides their vectors. */
+export interface BoxNeeds {
   readonly scope: StageScope;
-  /** Factor for the glyphs. With 1 a disc has a radius of 40. */
-  readonly scale: number;
+  /** False in a leaderless cluster, whose row of recent items takes the log's place only with protocol marks. */
+  readonly hasLog: boolean;
+  /** True in a lesson or a run about logs. The log then stays when the vectors no longer fit. */
+  readonly isAboutLogs?: boolean;
+  /** True while the narration refers to the logs, whose cells then show their terms. */
+  readonly showsLogTerms?: boolean;
+  readonly showsIndex?: boolean;
+  readonly isFollowing?: boolean;
+}
+
+/** The heights of the rows between header and footer. A row that does not fit has 0. */
+export type BoxRows = Readonly<Record<"vectors" | "copy" | "log" | "index" | "note", number>>;
+
+export interface StageSizes extends BoxSize {
+  readonly scope: StageScope;
+  /** The area of the rows, from the box's upper left corner. */
+  readonly body: Box;
+  readonly rows: BoxRows;
+  readonly textSize: number;
+  /** True if a line of the box fits only one short phrase. */
+  readonly isTerse: boolean;
   readonly cellWidth: number;
   readonly cellHeight: number;
-  /** True when the first digit of a term fits into a cell of the log. */
   readonly showsCellDigits: boolean;
-  readonly card: StageSize;
-  /** True if a card has space for the index indicator below its log. */
-  readonly showsIndex: boolean;
-  /** Distance between a glyph and its card. */
-  readonly cardGap: number;
-  /** Gap between a glyph and its links. Small enough that a partition line passing the glyph still crosses them. */
-  readonly linkGap: number;
-  /** Minimum gap between elements of different replicas, so that a partition line can pass. */
-  readonly minGap: number;
-  /** The button of a client. */
+  readonly isFollowing: boolean;
   readonly clientSize: StageSize;
+  /** True if a client's box has lines for its last request. */
+  readonly hasClientCaption: boolean;
   readonly messageScale: number;
 }
 
-/** Least radius of a disc that shows its term. */
-export const MIN_TERM_RADIUS = 18;
+/** The strip below the header, along which the election timer drains. */
+const TIMER_HEIGHT = 6;
+const BODY_MARGIN = 6;
+/** The least height of the vectors, and the height that they keep before a row that is optional. */
+const VECTOR_HEIGHTS = { least: 22, comfortable: 48 };
+const TEXT_ROW_HEIGHT = 16;
+const INDEX_BAR_HEIGHT = 10;
+/** The triangle at the last applied entry, below the log. */
+const APPLIED_MARK_HEIGHT = 10;
+/** The narrowest box in which a line fits two phrases. */
+const MIN_WORDY_WIDTH = 150;
 
-export const LOG_CELLS = 10;
+/** Gives each row its height while there is space, the most important row first. */
+function allocateRows(height: number, wanted: Omit<BoxRows, "vectors">, isAboutLogs: boolean): BoxRows {
+  let freeHeight = height;
+  const take = (rowHeight: number, keptHeight = 0): number => {
+    const takenHeight = freeHeight - rowHeight >= keptHeight ? rowHeight : 0;
+    freeHeight -= takenHeight;
+    return takenHeight;
+  };
+  const [copy, index] = [take(wanted.copy), take(wanted.index)];
+  const log = take(wanted.log, isAboutLogs ? 0 : VECTOR_HEIGHTS.comfortable);
+  const note = take(wanted.note, VECTOR_HEIGHTS.comfortable);
+  const minVectorHeight = log > 0 ? 2 * TEXT_ROW_HEIGHT : VECTOR_HEIGHTS.least;
+  return { copy, index, log, note, vectors: freeHeight >= minVectorHeight ? freeHeight : 0 };
+}
 
-/** Least width of a log cell that shows a number. */
-export const MIN_DIGIT_WIDTH = 12;
+function sizeClient(box: BoxSize, needs: BoxNeeds): Pick<StageSizes, "clientSize" | "hasClientCaption"> {
+  const isRoomy = box.name === "large" || box.name === "medium";
+  if (needs.isFollowing && box.footerHeight > 0)
+    return { clientSize: isRoomy ? { width: 116, height: 58 } : { width: 92, height: 64 }, hasClientCaption: true };
+  if (needs.scope === "all" && isRoomy) return { clientSize: { width: 124, height: 74 }, hasClientCaption: true };
+  const smallSize = { width: box.width >= MIN_WORDY_WIDTH ? 66 : 40, height: 26 };
+  return { clientSize: isRoomy ? { width: 84, height: 40 } : smallSize, hasClientCaption: false };
+}
 
-/** Space for the word "log" after the cells. */
-export const LOG_LABEL_WIDTH = 26;
-
-export const CARD_LINE_HEIGHT = 22;
-
-/** Cells of a log: their width at a scale of 1, its bounds, and the factor for their height. */
-const CELL_SIZES: Readonly<Record<CardDetail, readonly [usual: number, least: number, most: number, tall: number]>> = {
-  full: [17, 14, 20, 1.2],
-  short: [15, 10, 14, 1.2],
-  mini: [10, 5, 9, 1.5],
-  plain: [12, 4, 18, 1.05],
-};
-
-/** The width of a plain card that fits lag and queue on one line, in multiples of its font size. */
-const BACKLOG_WIDTH_EM = 11;
-/** A plain card's cells grow to this width, at a scale of 1, if the text leaves space for them. */
-const WIDE_CELL_WIDTH = 16;
-/** A terse card with a line for the queue omits the log's label, so that its cells are wide enough to count. */
-const TERSE_LOG_WIDTH = 80;
-/** A narrow card's width, and its height without the log. */
-const NARROW_CARD: StageSize = { width: 122, height: 42 };
-/** What a line of a plain card needs in addition to its font size, including the gap to the next line. */
-const LINE_SPACING = 8;
-
-export function stageSizes(scope: StageScope, variant: DisplayVariant, scale: number, showsIndex = false): StageSizes {
-  const [usualWidth, minWidth, maxWidth, tall] = CELL_SIZES[variant.detail];
-  const terseSpace = variant.backlogLines > 0 ? TERSE_LOG_WIDTH : 0;
-  const logSpace =
-    variant.detail === "plain" && !variant.isTerse ? BACKLOG_WIDTH_EM * variant.textSize - LOG_LABEL_WIDTH : terseSpace;
-  const wideCellWidth = Math.min(WIDE_CELL_WIDTH * scale, Math.floor(logSpace / LOG_CELLS));
-  const cellWidth = Math.round(clampBetween(minWidth, Math.max(usualWidth * scale, wideCellWidth), maxWidth));
-  const cellHeight = Math.round(cellWidth * tall);
-  const card = withCopySpace(cardSize(variant, cellWidth, cellHeight), variant, cellHeight);
-  const minGap = clampBetween(9, 15 * scale, 20);
+export function computeStageSizes(box: BoxSize, needs: BoxNeeds): StageSizes {
+  const { scope, hasLog, isAboutLogs = false, showsIndex, showsLogTerms, isFollowing = false } = needs;
+  const top = box.headerHeight + TIMER_HEIGHT;
+  const width = Math.max(0, box.width - box.pileWidth - 2.5 * BODY_MARGIN);
+  const body = { x: BODY_MARGIN, y: top, width, height: Math.max(0, box.height - top - box.footerHeight - 1) };
+  const [isTerse, hasMarks, isLarge] = [box.width < MIN_WORDY_WIDTH, scope === "all", box.name === "large"];
+  const cellWidth = Math.floor(width / LOG_CELLS);
+  const cellHeight = Math.max(cellWidth, isAboutLogs || hasMarks ? TEXT_ROW_HEIGHT : 0);
+  const wantedRows = {
+    copy: isFollowing ? (isLarge ? 30 : 22) : 0,
+    index: showsIndex ? INDEX_BAR_HEIGHT + (isLarge || box.name === "medium" ? 2 : 1) * TEXT_ROW_HEIGHT - 2 : 0,
+    log: hasLog || hasMarks ? cellHeight + 6 + (hasLog && hasMarks && !isTerse ? APPLIED_MARK_HEIGHT : 0) : 0,
+    note: hasMarks ? TEXT_ROW_HEIGHT : 0,
+  };
   return {
-    ...variant,
-    ...computeGlyphSizes(scale),
+    ...box,
+    ...sizeClient(box, needs),
     scope,
-    scale,
+    body,
+    rows: allocateRows(body.height, wantedRows, isAboutLogs || hasMarks),
+    textSize: isLarge ? 15 : SMALL_TEXT_SIZE,
+    isTerse,
     cellWidth,
     cellHeight,
-    showsCellDigits: variant.detail === "full",
-    card: showsIndex ? withIndexSpace(card, variant) : card,
-    showsIndex,
-    cardGap: clampBetween(4, 9 * scale, 12),
-    linkGap: minGap / 2 - 2,
-    minGap,
-    clientSize: pillSize(variant, scale),
-    messageScale: clampBetween(0.62, scale, 1.15),
+    showsCellDigits: (hasMarks || showsLogTerms === true) && cellWidth >= MIN_DIGIT_WIDTH,
+    isFollowing,
+    messageScale: Math.min(1.15, 0.6 + box.linkLength / 220),
   };
 }
-
-/** The browser lays out the text within this size, and drops words that do not fit. */
-function cardSize(
-  { detail, visibleParts, isTerse, isNarrow, hasNote, backlogLines, textSize }: DisplayVariant,
-  cellWidth: number,
-  cellHeight: number,
-): StageSize {
-  const log = LOG_CELLS * cellWidth;
-  if (visibleParts === "nothing") return { width: 0, height: 0 };
-  if (visibleParts === "log") return { width: log, height: cellHeight + 4 };
-  if (detail === "mini") return { width: Math.max(log, 78), height: cellHeight + 26 };
-  if (isNarrow) return { width: Math.max(log, NARROW_CARD.width), height: cellHeight + NARROW_CARD.height };
-  if (isTerse)
-    return {
-      width: Math.max(log + (backlogLines > 0 ? 0 : LOG_LABEL_WIDTH), 78),
-      height: cellHeight + 21 + 15 * backlogLines,
-    };
-  if (detail === "plain")
-    return {
-      width: Math.max(log + LOG_LABEL_WIDTH, BACKLOG_WIDTH_EM * textSize),
-      height: cellHeight + 4 + (1 + backlogLines) * (textSize + LINE_SPACING),
-    };
-  if (detail === "short")
-    return { width: Math.max(log + LOG_LABEL_WIDTH, BACKLOG_WIDTH_EM * textSize), height: cellHeight + 36 };
-  return {
-    width: Math.max(log + LOG_LABEL_WIDTH, 190),
-    height: cellHeight + 38 + (hasNote ? 2 : 1) * CARD_LINE_HEIGHT,
-  };
-}
-
-function withCopySpace(card: StageSize, { copySpace, hidesLog }: DisplayVariant, cellHeight: number): StageSize {
-  if (copySpace === undefined) return card;
-  return {
-    width: Math.max(card.width, copySpace.width),
-    height: card.height + copySpace.height - (hidesLog ? cellHeight + 2 : 0),
-  };
-}
-
-/** The index indicator: its bar, a line of its text, and the width that its longest line needs. */
-const INDEX_INDICATOR = { barHeight: 14, lineHeight: 16, width: 150 };
-
-function withIndexSpace({ width, height }: StageSize, { visibleParts, isTerse }: DisplayVariant): StageSize {
-  if (visibleParts === "nothing") return { width, height };
-  const lines = visibleParts === "log" ? 0 : isTerse ? 1 : 2;
-  return {
-    width: isTerse ? width : Math.max(width, INDEX_INDICATOR.width),
-    height: height + INDEX_INDICATOR.barHeight + lines * INDEX_INDICATOR.lineHeight,
-  };
-}
-
-/** The width that a client's box needs for "client c1", in small and in normal type. */
-export const CLIENT_NAME_WIDTHS = { small: 64, normal: 76 };
-
-function pillSize({ detail, textSize }: DisplayVariant, scale: number): StageSize {
-  if (detail === "full") return { width: 64, height: 44 };
-  if (detail !== "plain") return { width: 38, height: 28 };
-  const nameWidth = CLIENT_NAME_WIDTHS[textSize === LARGE_TEXT_SIZE ? "normal" : "small"];
-  // On a crowded stage, a client is labelled with its id alone.
-  const width = clampBetween(scale >= BASE_VARIANT.minScale ? nameWidth : 48, 62 * scale, 100);
-  return { width: Math.round(width), height: Math.round(clampBetween(26, 30 * scale, 46)) };
-}
-
-/** Radii and line widths of a replica's glyph. */
-export function computeGlyphSizes(scale: number) {
-  return {
-    discRadius: 40 * scale,
-    /** Distance from the centre to a corner of a candidate's diamond. */
-    diamondRadius: 45 * scale,
-    ringRadius: 51 * scale,
-    ringWidth: 5 * scale,
-    leaderRing: 49.5 * scale,
-    leaderRingWidth: 9 * scale,
-    /** Radius of the complete glyph including its rings. */
-    outerRadius: 54 * scale,
-  };
-}
-
-/** Combined width of a partition line's two outlines, and the minimum gap between them. */
-export const PARTITION_EDGE_WIDTH = 3;

@@ -16,7 +16,7 @@ import {
   suggestExplainingLoss,
 } from "../storyButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
-import { findRecentLoss, getHealedPartition, isPartitionCommand } from "../storyHistory.ts";
+import { findRecentLoss, isPartitionCommand } from "../storyHistory.ts";
 import { formatReplicaNames, formatWriteCount, hasOrHave, spellNumber } from "../storyPhrases.ts";
 import type { Story, StoryButton, StorySuggestion } from "../storyTypes.ts";
 import { attributeLosses } from "./modeResultText.ts";
@@ -89,30 +89,9 @@ function findSuccessor({ history }: StoryContext, holder: ReplicaId): ReplicaId 
   return electionWin?.source === "replica" ? electionWin.replicaId : undefined;
 }
 
-/**
- * What the stage keeps showing during this story: the partition that caused the loss, and the number of lost writes.
- */
-function buildLossTrace(
-  { history, state, losses }: StoryContext,
-  holder: ReplicaId | undefined,
-): Pick<Story, "stageMarks"> {
-  const cause = history.executedCommands.findLast(
-    ({ command }) => isPartitionCommand(command) || command.kind === "crash",
-  );
-  const healedGroups =
-    cause !== undefined && isPartitionCommand(cause.command)
-      ? getHealedPartition(history, state.disconnectedLinks)
-      : undefined;
-  // While some log still has the lost writes, the stage crosses them out there, and needs no other mark.
-  const hidesLostWrites = holder === undefined || losses.doomed > 0 || state.pendingLosses > 0;
-  const lostWrites = hidesLostWrites ? undefined : { from: holder, count: losses.total };
-  if (healedGroups === undefined && lostWrites === undefined) return {};
-  return {
-    stageMarks: {
-      ...(healedGroups === undefined ? {} : { healedGroups }),
-      ...(lostWrites === undefined ? {} : { lostWrites }),
-    },
-  };
+/** While some log still has the lost writes, the stage crosses them out there, and needs no other mark. */
+function buildLossTrace({ state, losses }: StoryContext, holder: ReplicaId | undefined): Pick<Story, "lossHolder"> {
+  return holder === undefined || losses.doomed > 0 || state.pendingLosses > 0 ? {} : { lossHolder: holder };
 }
 
 /** Explains a loss on the minority's side of a partition, where a follower had the writes too. */

@@ -2,7 +2,7 @@
 
 import { OPENING_STORY } from "../../narration/openingStory.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
-import { resolveTabStops } from "../drawing/figures/clusterFigure.ts";
+import { resolveTabStops } from "../drawing/figures/tabStops.ts";
 import { NARROW_VIEWPORT } from "../shared/browser/breakpoints.ts";
 import { getInitialPanels } from "../shared/browser/panelPreferences.ts";
 import { FIRST_LESSON_INPUT, recordEarlyInput } from "../shared/startup/earlyInput.ts";
@@ -116,7 +116,6 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
     frames,
     getUiState: (frame) => ({
       selection: undefined,
-      hovered: undefined,
       message: undefined,
       focusStops: resolveTabStops(frame),
       linksToSever: new Set(),

@@ -4,13 +4,14 @@ import { formatDuration } from "../../../../base/formatTime.ts";
 import { type Micros, micros } from "../../../../base/units.ts";
 import type { ClientFrame, OperationFrame } from "../../../../model/protocol/requests/clientFrame.ts";
 import { OUTCOME_WORDS } from "../../../../model/protocol/requests/outcomes.ts";
-import type { ClientLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
-import { CLIENT_NAME_WIDTHS, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
+import type { ClientLayout } from "../../../layout/stage/clientSlots.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
 import {
   appendHtml,
   appendSvg,
+  MENU_BUTTON_ATTRIBUTES,
   setVisible,
   writeAttribute,
   writeAttributes,
@@ -18,7 +19,6 @@ import {
   writeStyle,
   writeText,
 } from "./domUpdates.ts";
-import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
 
 /** SVG path data for each state of the last request. */
 const STATUS_ICONS = {
@@ -34,7 +34,7 @@ const STATUS_ICONS = {
 
 interface Outcome {
   readonly text: string;
-  /** The words that matter even if the layout has reserved no space for a caption. */
+  /** The words that matter even if the box has no lines for a caption. */
   readonly briefText?: string;
   readonly icon: keyof typeof STATUS_ICONS;
 }
@@ -115,9 +115,11 @@ interface ClientView {
   readonly isSlowMotion: boolean;
 }
 
-/** The heights needed for two lines of text, a normal-size name and a small name. */
-const MIN_HEIGHTS = { open: 40, name: 24, smallName: 15 };
-
+/** The width that "client c1" needs, and the height below which a box in a column has no name. */
+const MIN_FULL_NAME_WIDTH = 64;
+const MIN_NAME_HEIGHT = 15;
+/** The widest margin around a box that also reacts to touch. */
+const MAX_TOUCH_MARGIN = 7;
 /** Throttles text changes so that they can be read. */
 const TEXT_UPDATE_INTERVAL_MS = 700;
 
@@ -127,61 +129,50 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   // The client's accessible name already has the same information.
   const ariaHidden = { "aria-hidden": "true" };
   const name = appendHtml(element, "span", "bold", ariaHidden);
-  const openRequests = appendHtml(element, "span", "muted small", ariaHidden);
   const caption = appendHtml(element, "span", "stage-client-words small", ariaHidden);
   const prefix = appendHtml(caption, "span", "faint");
   const outcome = appendHtml(caption, "span", "");
   // Speech input matches the visible words against the accessible name, so they must not run together.
-  for (const part of [name, openRequests, prefix]) part.after(" ");
+  for (const part of [name, prefix]) part.after(" ");
   const icon = appendSvg(element, "svg", "stage-sign", {
     ...ariaHidden,
     viewBox: "-9 -9 18 18",
     "stroke-linecap": "round",
   });
   const signPath = appendSvg(icon, "path", "", { "stroke-width": 1.8 });
-  let isPlaced = false;
   let isPlainDetail = false;
   let isBrief = false;
   let textUpdatedAt = Number.NEGATIVE_INFINITY;
 
-  const applyLayout = ({ clientBox, label, align, touchMargin }: ClientLayout, { sizes, spareLabels }: StageLayout) => {
-    isPlaced = true;
+  const applyLayout = ({ box }: ClientLayout, { size, sizes, hasClientColumns }: StageLayout) => {
     // The position is a transform, so that a client moves smoothly to its new side when a partition separates it from
     // its home.
-    writeStyle(element, "transform", `translate(${Math.round(clientBox.x)}px, ${Math.round(clientBox.y)}px)`);
-    writeStyle(element, "--touch", `${touchMargin}px`);
-    writeBox(element, { width: clientBox.width, height: clientBox.height });
-    isPlainDetail = sizes.detail === "plain";
-    const hasFullName = clientBox.width >= CLIENT_NAME_WIDTHS.small;
-    const isSmall = clientBox.height < MIN_HEIGHTS.name || (hasFullName && clientBox.width < CLIENT_NAME_WIDTHS.normal);
-    isBrief = label === undefined && sizes.copySpace === undefined;
+    writeStyle(element, "transform", `translate(${Math.round(box.x)}px, ${Math.round(box.y)}px)`);
+    writeStyle(element, "--touch", `${hasClientColumns ? 0 : MAX_TOUCH_MARGIN}px`);
+    writeBox(element, { width: box.width, height: box.height });
+    isPlainDetail = sizes.scope !== "all";
+    isBrief = hasClientColumns || !sizes.hasClientCaption;
     textUpdatedAt = Number.NEGATIVE_INFINITY;
-    const box = label ?? spareLabels?.get(clientId);
     writeAttributes(element, {
-      "data-words": isBrief || box === undefined ? "asked" : sizes.copySpace ? "followed" : "always",
-      "data-above": box && box.y < clientBox.y ? "" : undefined,
-      "data-align": align,
-      "data-small": isSmall ? "" : undefined,
+      "data-words": isBrief ? "asked" : sizes.isFollowing ? "followed" : "always",
+      // A caption that appears on demand extends towards the middle of the stage.
+      "data-above": box.y > size.height / 2 ? "" : undefined,
+      "data-align": box.x > size.width / 2 ? "end" : "start",
+      "data-small": box.height < 40 ? "" : undefined,
     });
-    writeBox(caption, box ? { ...box, x: box.x - clientBox.x, y: box.y - clientBox.y } : {});
-    writeStyle(caption, "font-size", label && sizes.textSize > SMALL_TEXT_SIZE ? "var(--text-2)" : "");
-    setVisible(name, clientBox.height >= MIN_HEIGHTS.smallName);
-    setVisible(openRequests, !isPlainDetail && clientBox.height >= MIN_HEIGHTS.open);
-    writeText(name, hasFullName ? formatClientName(clientId) : displayName(clientId));
+    setVisible(name, box.height >= MIN_NAME_HEIGHT);
+    writeText(name, box.width >= MIN_FULL_NAME_WIDTH ? formatClientName(clientId) : displayName(clientId));
   };
 
   const draw = ({ client, story: summary, isSelected, isFocusStop, realNow, isSlowMotion }: ClientView) => {
-    if (!isPlaced) return;
     writeAttribute(element, "data-selected", isSelected ? "" : undefined);
     writeAttribute(element, "tabindex", isFocusStop ? 0 : -1);
     if (!isSlowMotion && realNow - textUpdatedAt < TEXT_UPDATE_INTERVAL_MS && realNow >= textUpdatedAt) return;
     textUpdatedAt = realNow;
-    const count = `${client.openRequestCount} active`;
     const request = summary.operation === "" ? [] : [[summary.operation, summary.text].filter(Boolean).join(": ")];
     // The name begins with the visible text.
-    const facts = openRequests.hidden ? [...request, count] : [count, ...request];
-    writeText(openRequests, count);
-    writeAttribute(element, "aria-label", [formatClientName(clientId), ...facts].join(", "));
+    const facts = [formatClientName(clientId), ...request, `${client.openRequestCount} active`];
+    writeAttribute(element, "aria-label", facts.join(", "));
     writeText(prefix, isBrief ? "" : summary.operation);
     writeText(outcome, isBrief ? (summary.briefText ?? "") : summary.text);
     setVisible(caption, isBrief ? summary.briefText !== undefined : summary.operation !== "");
@@ -191,5 +182,5 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     writeAttribute(signPath, "d", STATUS_ICONS[summary.icon]);
   };
 
-  return { applyLayout, draw, remove: () => element.remove() };
+  return { element, applyLayout, draw };
 }

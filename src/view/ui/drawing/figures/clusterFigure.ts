@@ -7,77 +7,67 @@
 import { type Address, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
 import type { Box, Point } from "../../../layout/geometry.ts";
+import type { ReservedPlaces } from "../../../layout/membership/reservedPlaces.ts";
 import type { ReplicaDrag } from "../../../layout/network/latencySteps.ts";
 import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/network/linkLabels.ts";
 import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/network/linkState.ts";
 import { isInFlight } from "../../../layout/network/messagePositions.ts";
 import { TrafficEstimator } from "../../../layout/network/trafficEstimator.ts";
-import { SMALL_CLUSTER_SIZE } from "../../../layout/stage/layoutCandidates.ts";
+import { arrangeBoxes } from "../../../layout/stage/arrangeBoxes.ts";
+import type { ClientLayout } from "../../../layout/stage/clientSlots.ts";
+import { buildStageInput, type StageInput } from "../../../layout/stage/stageInput.ts";
+import { computeStageLayout, type StageLayout, undirectedLinkKey } from "../../../layout/stage/stageLayout.ts";
 import {
-  buildStageInput,
-  layoutKey,
-  membersKey,
-  type ReservedPlaces,
-  type StageInput,
-} from "../../../layout/stage/stageInput.ts";
-import {
-  type ClientLayout,
-  computeStageLayout,
-  type StageLayout,
-  undirectedLinkKey,
-} from "../../../layout/stage/stageLayout.ts";
-import { convertToStageUnits, type StageScope, type StageSize } from "../../../layout/stage/stageSizes.ts";
+  convertToStageUnits,
+  SMALL_CLUSTER_SIZE,
+  type StageScope,
+  type StageSize,
+} from "../../../layout/stage/stageSizes.ts";
 import { displayName } from "../../../names/shownNames.ts";
-import type { StageMarks } from "../../../narration/selectStory.ts";
-import {
-  holdsItems,
-  isVotingMember,
-  listReplicaIds,
-  withCurrentMembers,
-} from "../../../store/membership/membershipView.ts";
+import { withCurrentMembers } from "../../../store/membership/membershipView.ts";
 import type { HiddenSpoiler } from "../../../store/search/indexState.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
 import type { createControllerFigure } from "./controllerFigure.ts";
 import type { ControllerAlias } from "./controllerText.ts";
 import { appendHtml, appendSvg, writeAttribute } from "./domUpdates.ts";
-import { FigureSet } from "./figureSet.ts";
-import type { FollowingLayer } from "./followingFeature.ts";
+import { createKeyedJoin, type KeyedJoin } from "./keyedJoin.ts";
+import type { LazyStageFeatures } from "./lazyStageFeatures.ts";
 import { createLinkFigure } from "./linkFigure.ts";
-import { listMachineFaults } from "./machineFaults.ts";
 import { MessageFigure, type MessageUiState } from "./messageFigure.ts";
 import type { Palette } from "./palette.ts";
 import type { createPartitionFigure } from "./partitionFigure.ts";
-import type { createQuorumArcFigure } from "./quorumArcFigure.ts";
 import type { createRegionFigure } from "./regionFigure.ts";
 import { ReplicaFigures } from "./replicaFigures.ts";
 import { findLiveLeader } from "./replicaViewModel.ts";
-import type { LAZY_STAGE_FEATURES } from "./ringTransition.ts";
+import type { RingTransition } from "./ringTransition.ts";
+import type { TabStops } from "./tabStops.ts";
+import type { VectorLayer } from "./vectorFeature.ts";
 
 /** UI state that affects the stage but is not part of the run. */
 export interface StageUiState extends MessageUiState {
-  readonly hovered: ReplicaId | undefined;
   readonly focusStops: TabStops;
   /** Keys of the links that the partition line being drawn would block. */
   readonly linksToSever: ReadonlySet<string>;
   readonly scope: StageScope;
   /** True while the narration refers to the logs, whose cells then show their terms. */
   readonly readsLogs: boolean;
-  /** Past events that the narration still mentions, such as a healed partition. */
-  readonly trace?: StageMarks | undefined;
+  /** True in a lesson about logs, which then stay when the vectors no longer fit. */
+  readonly isAboutLogs?: boolean;
+  /** Loaded lazily. The boxes are empty until then. */
+  readonly vectors?: VectorLayer | undefined;
+  /** True while a lesson's question is open, which a count or a mark of lost writes could answer. */
+  readonly hidesLosses?: boolean;
+  /** The toolbar's count of lost writes. */
+  readonly lostCount?: number;
+  /** The only replica that had the lost writes, while the narration says so. */
+  readonly lossHolder?: ReplicaId | undefined;
   /** The sides of a partition that the user is about to create. */
-  readonly plannedGroups?: StageMarks["healedGroups"];
+  readonly plannedGroups?: StageInput["plannedGroups"];
   readonly reservedPlaces?: ReservedPlaces | undefined;
   readonly controllerAlias?: ControllerAlias | undefined;
   readonly drag?: ReplicaDrag | undefined;
   /** What the index indicators must not reveal. */
   readonly withheld?: HiddenSpoiler;
-}
-
-/** The roving tab stop of each group: a replica id, a link key and a client id. */
-export interface TabStops {
-  readonly replica: number;
-  readonly link: string;
-  readonly client: number;
 }
 
 /** Size, colours and other conditions with which the stage is drawn. */
@@ -97,32 +87,30 @@ const MAX_SLOW_RATE = 0.12;
 export class ClusterFigure {
   readonly #surface: HTMLElement;
   readonly #svg: SVGSVGElement;
-  readonly #nodes: HTMLElement;
   readonly #regions: ReturnType<typeof createRegionFigure> | undefined;
-  readonly #wait: ReturnType<typeof createQuorumArcFigure> | undefined;
   readonly #controller: ReturnType<typeof createControllerFigure> | undefined;
   readonly #partitionFigure: ReturnType<typeof createPartitionFigure> | undefined;
   readonly #faintFigure: ReturnType<typeof createPartitionFigure> | undefined;
   readonly #messages: MessageFigure;
   readonly #traffic = new TrafficEstimator();
-  readonly #links: FigureSet<LinkLayout, ReturnType<typeof createLinkFigure>>;
-  readonly #clients: FigureSet<ClientLayout, ReturnType<typeof createClientFigure>>;
+  readonly #links: KeyedJoin<LinkLayout, ReturnType<typeof createLinkFigure>>;
+  readonly #clients: KeyedJoin<ClientLayout, ReturnType<typeof createClientFigure>>;
   readonly #replicas: ReplicaFigures;
-  readonly #lazyFeatures: typeof LAZY_STAGE_FEATURES | undefined;
-  readonly #movement: InstanceType<typeof LAZY_STAGE_FEATURES.RingMovement> | undefined;
+  readonly #lazyFeatures: LazyStageFeatures | undefined;
+  readonly #movement: RingTransition | undefined;
   #projector: { readonly key: string; readonly growth: number } | undefined;
-  #followingLayer: FollowingLayer | undefined;
   #layoutKey = "";
   #layout: StageLayout | undefined;
   readonly #labelledLinks = new Set<string>();
+  /** Where links have shown a label in this layout. Rates come and go, so messages keep clear of past labels too. */
   #linkLabels: readonly Box[] = [];
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
 
   /**
    * Replaces the content of `surface`. Without `lazyFeatures`, only a leader-based cluster can
-   * be drawn, and without its controller, non-voters, regions, partitions and quorum arc.
+   * be drawn, and without its controller, distances, regions and partitions.
    */
-  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, lazyFeatures?: typeof LAZY_STAGE_FEATURES) {
+  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, lazyFeatures?: LazyStageFeatures) {
     surface.replaceChildren();
     const svg = appendSvg(surface, "svg", "stage-drawing");
     const nodes = appendHtml(surface, "div", "stage-nodes");
@@ -131,37 +119,32 @@ export class ClusterFigure {
     const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
     this.#surface = surface;
     this.#svg = svg;
-    this.#nodes = nodes;
     this.#regions = lazyFeatures?.createRegionFigure(svg, nodes);
-    this.#controller = lazyFeatures?.createControllerFigure(svg, labels, nodes);
-    this.#wait = lazyFeatures?.createQuorumArcFigure(svg);
+    this.#controller = lazyFeatures?.createControllerFigure(svg, nodes);
     const links = appendSvg(svg, "g", "", { role: "group", "aria-label": "Links" });
-    this.#links = new FigureSet(
+    this.#links = createKeyedJoin(
+      links,
       ({ from, to }) => undirectedLinkKey(from, to),
       ({ from, to }) => createLinkFigure(links, labels, from, to),
     );
     this.#faintFigure = lazyFeatures?.createPartitionFigure(svg, true);
     this.#partitionFigure = lazyFeatures?.createPartitionFigure(svg);
     const clients = group("Clients");
-    this.#clients = new FigureSet(
+    this.#clients = createKeyedJoin(
+      clients,
       ({ clientId }) => clientId,
       ({ clientId }) => createClientFigure(clients, clientId),
     );
     const replicas = group("Replicas");
     this.#replicas = new ReplicaFigures(replicas, lazyFeatures);
     this.#lazyFeatures = lazyFeatures;
-    this.#movement = lazyFeatures && new lazyFeatures.RingMovement(surface, replicas, [svg, labels, canvas]);
+    this.#movement = lazyFeatures && new lazyFeatures.RingTransition(surface, replicas, [svg, labels, canvas]);
     this.#messages = new MessageFigure(svg, nodes, canvas);
   }
 
   /** The layout of the last frame that was drawn. */
   get layout(): StageLayout | undefined {
     return this.#layout;
-  }
-
-  /** Where links have shown a label in this layout. Rates come and go, so a badge keeps clear of past labels too. */
-  get linkLabels(): readonly Box[] {
-    return this.#linkLabels;
   }
 
   /** True while links show numbers instead of single messages. */
@@ -181,14 +164,12 @@ export class ClusterFigure {
     const isSlowMotion = !frame.isPlaying || frame.playbackRate <= MAX_SLOW_RATE;
     const isTooFast = frame.isPlaying && this.#traffic.isTooFast;
     this.#controller?.draw(frame, layout, uiState.selection?.kind === "controller", uiState.controllerAlias);
-    this.#wait?.draw(layout, frame);
     this.#drawLinks(frame, inFlight, layout, uiState, isTooFast);
     this.#drawClients(frame, uiState, view.realNow, isSlowMotion);
     this.#drawReplicas(frame, layout, uiState, view, isSlowMotion);
-    this.#followingLayer?.drawCopies(frame);
     this.#movement?.start();
     this.#messages.prepare(frame, layout, uiState);
-    this.#messages.draw(frame, this.#listFixedLabels(), { ...view, isTooFast });
+    this.#messages.draw(frame, this.#linkLabels, { ...view, isTooFast });
   }
 
   /** Draws the messages of a frame in the layout of the last `draw`, without touching any other element. */
@@ -197,16 +178,10 @@ export class ClusterFigure {
     const frame = withCurrentMembers(fullFrame);
     // Key frames alone would miss most short messages, and make the links' rates noisy.
     this.#observe(frame, view.realNow);
-    this.#messages.draw(frame, this.#listFixedLabels(), {
+    this.#messages.draw(frame, this.#linkLabels, {
       ...view,
       isTooFast: frame.isPlaying && this.#traffic.isTooFast,
     });
-  }
-
-  /** The labels that a labelled message must not cover. */
-  #listFixedLabels(): readonly Box[] {
-    const arcLabel = this.#wait?.getLabelBox();
-    return arcLabel === undefined ? this.#linkLabels : [...this.#linkLabels, arcLabel];
   }
 
   /** CSS pixels for each stage unit. Only a presented stage grows more than the rest of the page. */
@@ -216,49 +191,38 @@ export class ClusterFigure {
     // The units must not change under the pointer.
     if (uiState.drag !== undefined && this.#projector !== undefined) return this.#projector.growth;
     const frame = withCurrentMembers(fullFrame);
-    const key = `${pageGrowth} ${uiState.reservedPlaces?.total} ${membersKey(pixels, this.#buildInput(frame, pixels, uiState))}`;
+    const key = JSON.stringify([pageGrowth, pixels, this.#buildInput(frame, pixels, uiState)]);
     if (this.#projector?.key !== key) {
-      const computeLayout = (growth: number): StageLayout => {
+      const arrange = (growth: number) => {
         const size = convertToStageUnits(pixels, growth);
-        return lazy.computeFullLayout(size, this.#buildInput(frame, size, uiState));
+        return arrangeBoxes(size, this.#buildInput(frame, size, uiState));
       };
-      this.#projector = { key, growth: lazy.findProjectorGrowth(pageGrowth, computeLayout) };
+      this.#projector = { key, growth: lazy.findProjectorGrowth(pageGrowth, arrange) };
     }
     return this.#projector.growth;
   }
 
-  #buildInput(
-    frame: Frame,
-    size: StageSize,
-    { scope, trace, plannedGroups, readsLogs, drag, reservedPlaces, following }: StageUiState,
-  ): StageInput {
-    const faultyIds = frame.replicas.flatMap((replica) =>
-      listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
-    );
-    const storyInput = {
-      faintGroups: plannedGroups ?? trace?.healedGroups,
-      lossReplicaId: trace?.lostWrites?.from,
-      showsLogTerms: readsLogs,
-      faultyIds,
-      reservedPlaces,
-    };
-    const baseInput = buildStageInput(frame, scope);
-    const members = this.#lazyFeatures?.withDistances(baseInput, frame, drag) ?? baseInput;
-    const controller = this.#controller?.buildInput(frame, size, reservedPlaces?.total ?? members.ring.length);
+  #buildInput(frame: Frame, size: StageSize, uiState: StageUiState): StageInput {
+    const { scope, plannedGroups, readsLogs, isAboutLogs, drag, reservedPlaces, following } = uiState;
+    const lazy = this.#lazyFeatures;
+    const members = buildStageInput(frame, scope);
+    const input = lazy?.withExtraLatencies(lazy.withReservedPlaces(members, reservedPlaces), frame, drag) ?? members;
     return {
-      ...members,
-      ...controller,
-      ...storyInput,
-      variants: following?.listVariants(scope, frame.recentWrites === undefined),
-      catchUpSource: members.nonVoters?.length ? findLiveLeader(frame) : undefined,
+      ...input,
+      controller:
+        frame.controller && lazy?.placeController(size, input.ring.length, frame.controller.group !== undefined),
+      plannedGroups,
+      showsLogTerms: readsLogs,
+      isAboutLogs: isAboutLogs === true || input.isAboutLogs === true,
+      isFollowing: following !== undefined,
     };
   }
 
   #layoutFor(frame: Frame, view: StageView, uiState: StageUiState): StageLayout {
     const input = this.#buildInput(frame, view.size, uiState);
-    const key = `${layoutKey(view.size, input)} ${view.isTouch}`;
+    const key = JSON.stringify([view.size, view.isTouch, input]);
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
-    const layout = (this.#lazyFeatures?.computeFullLayout ?? computeStageLayout)(view.size, input);
+    const layout = computeStageLayout(view.size, input, this.#lazyFeatures?.computePartitionBoundary);
     const isSameRun = this.#last?.runId === frame.runId;
     this.#movement?.prepare(input, isSameRun && !view.reducesMotion);
     this.#layoutKey = key;
@@ -268,13 +232,11 @@ export class ClusterFigure {
     writeAttribute(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
     writeAttribute(this.#surface, "data-crowd", layout.hasClientColumns ? "" : undefined);
     writeAttribute(this.#surface, "data-dense", layout.replicas.length > SMALL_CLUSTER_SIZE ? "" : undefined);
-    this.#links.placeAll(layout.links, (figure, link) => figure.applyLayout(link, view.isTouch));
-    this.#clients.placeAll(layout.clients, (figure, client) => figure.applyLayout(client, layout));
-    this.#followingLayer?.remove();
-    this.#followingLayer = uiState.following?.createLayer(this.#nodes, layout);
+    this.#links.update(layout.links).each((figure, link) => figure.applyLayout(link, view.isTouch));
+    this.#clients.update(layout.clients).each((figure, client) => figure.applyLayout(client, layout));
     this.#regions?.draw(layout.regions);
     this.#partitionFigure?.draw(layout.partitionBoundary);
-    this.#faintFigure?.draw(layout.faintBoundary, uiState.plannedGroups === undefined ? 0.3 : 0.9);
+    this.#faintFigure?.draw(layout.plannedBoundary);
     return layout;
   }
 
@@ -311,14 +273,17 @@ export class ClusterFigure {
     const isLeaderByAddress = new Map<Address, boolean>();
     for (const { replicaId, alive, status } of frame.replicas)
       if (alive) isLeaderByAddress.set(replicaId, status.role === "leader");
-    for (const link of links) {
-      const { key, from, to, state, perSecond } = link;
+    const linkByKey = new Map(links.map((link) => [link.key, link]));
+    this.#links.each((figure, { from, to }) => {
+      const link = linkByKey.get(undirectedLinkKey(from, to));
+      if (link === undefined) return;
+      const { key, state, perSecond } = link;
       const showsRate = readable?.has(link) === true;
       if (!this.#labelledLinks.has(key) && (showsRate || linkLabel(state) !== "")) {
         this.#labelledLinks.add(key);
         this.#linkLabels = [...this.#linkLabels, labelBox(link.labelCentre)];
       }
-      this.#links.get(key)?.draw({
+      figure.draw({
         state,
         isSolid: isSolid(link),
         isLeaderLink: isLeaderByAddress.get(from)
@@ -331,7 +296,7 @@ export class ClusterFigure {
         isFocusStop: key === focusStops.link,
         isThreatened: linksToSever.has(key),
       });
-    }
+    });
   }
 
   #drawClients(
@@ -341,9 +306,10 @@ export class ClusterFigure {
     isSlowMotion: boolean,
   ): void {
     const selected = selection?.kind === "client" ? selection.clientId : 0;
-    for (const client of frame.clients) {
-      const { clientId } = client;
-      this.#clients.get(clientId)?.draw({
+    this.#clients.each((figure, { clientId }) => {
+      const client = frame.clients.find((candidate) => candidate.clientId === clientId);
+      if (client === undefined) return;
+      figure.draw({
         client,
         story:
           following?.summariseClient(frame, client) ??
@@ -353,29 +319,39 @@ export class ClusterFigure {
         realNow,
         isSlowMotion,
       });
-    }
+    });
   }
 
   #drawReplicas(
     frame: Frame,
     layout: StageLayout,
-    { selection, hovered, focusStops, trace, withheld, following }: StageUiState,
-    { reducesMotion, realNow }: StageView,
+    uiState: StageUiState,
+    view: StageView,
     isSlowMotion: boolean,
   ): void {
-    const selected = selection?.kind === "replica" ? selection.replicaId : 0;
-    const uiStateOf = (replicaId: ReplicaId) => ({
-      isSelected: replicaId === selected,
-      isOpen: replicaId === selected || hovered === replicaId,
-      isFocusStop: replicaId === focusStops.replica,
-      lostCount: trace?.lostWrites?.from === replicaId ? trace.lostWrites.count : 0,
-      copyText: following?.describeReplica(frame, replicaId),
-      isAnimated: isSlowMotion && !reducesMotion,
-      realNow,
-      isSlowMotion,
-      isPaused: !frame.isPlaying,
+    const { selection, focusStops, withheld, following, vectors, lostCount = 0, hidesLosses = false } = uiState;
+    const [lazy, { sizes }] = [this.#lazyFeatures, layout];
+    this.#replicas.draw(frame, layout, (replica, slots) => {
+      const { replicaId } = replica;
+      return {
+        isSelected: selection?.kind === "replica" && selection.replicaId === replicaId,
+        isFocusStop: replicaId === focusStops.replica,
+        lostCount: hidesLosses ? 0 : lostCount,
+        hadLostWrites: !hidesLosses && uiState.lossHolder === replicaId,
+        extraTexts: [
+          lazy?.drawIndexRow(slots.index, replica, frame, sizes, withheld),
+          following?.drawCopy(slots.copy, frame, replicaId, sizes),
+          lazy?.drawMemberMark(slots.mark, frame, replicaId),
+          vectors?.describe(replicaId),
+        ],
+        isAnimated: isSlowMotion && !view.reducesMotion,
+        realNow: view.realNow,
+        isSlowMotion,
+        isPaused: !frame.isPlaying,
+      };
     });
-    this.#replicas.draw(frame, layout, uiStateOf, withheld);
+    const size = { width: sizes.body.width, height: sizes.rows.vectors };
+    vectors?.draw(frame, this.#replicas.fields, { ...view, size, hidesLosses });
   }
 }
 
@@ -399,24 +375,4 @@ function linksShowingRate(links: readonly DrawnLink[], leader: ReplicaId | undef
 function redirectorOf(flights: readonly MessageFrame[], client: Address): string | undefined {
   const redirect = flights.find((flight) => flight.shape === "redirect" && flight.to === client);
   return redirect === undefined || isClient(redirect.from) ? undefined : displayName(redirect.from);
-}
-
-/** Keeps each tab stop in `previous` that is still on the stage, and otherwise uses the first element of its group. */
-export function resolveTabStops(frame: Frame, previous?: TabStops): TabStops {
-  const voters = listReplicaIds(frame.replicas.filter((replica) => isVotingMember(replica) || !holdsItems(replica)));
-  const clients = frame.clients.map(({ clientId }) => clientId);
-  const linkedIds = frame.controller ? [...voters, CONTROLLER] : voters;
-  const [a, b] = linkedIds;
-  const first = { replica: a ?? 0, link: a && b ? undirectedLinkKey(a, b) : "", client: clients[0] ?? 0 };
-  if (previous === undefined) return first;
-  const existingIds = new Set<number>([
-    ...voters,
-    ...listReplicaIds(frame.replicas.filter(({ alive, membership }) => alive && membership !== "left")),
-  ]);
-  const drawnIds = new Set<number>([...linkedIds, ...clients]);
-  return {
-    replica: existingIds.has(previous.replica) ? previous.replica : first.replica,
-    link: previous.link.split("-").every((end) => drawnIds.has(Number(end))) ? previous.link : first.link,
-    client: clients.some((id) => id === previous.client) ? previous.client : first.client,
-  };
 }

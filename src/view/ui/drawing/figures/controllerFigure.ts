@@ -3,12 +3,13 @@
 import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { CountdownBox } from "../../../layout/controller/controllerOverlays.ts";
-import { placeController } from "../../../layout/controller/controllerPlacement.ts";
-import type { ControllerBox, StageInput } from "../../../layout/stage/stageInput.ts";
+import {
+  type ControllerBox,
+  type CountdownBox,
+  placeCountdowns,
+} from "../../../layout/controller/controllerPlacement.ts";
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
-import type { StageSize } from "../../../layout/stage/stageSizes.ts";
-import { createMemberBadges, createMemberRow } from "./controllerMembersFigure.ts";
+import { createMemberRow } from "./controllerMembersFigure.ts";
 import {
   buildControllerLines,
   CONTROLLER_LINES,
@@ -17,9 +18,9 @@ import {
   isColocated,
 } from "./controllerText.ts";
 import { createCountdownFigure } from "./countdownFigure.ts";
-import { appendHtml, writeAttributes, writeBox, writeText } from "./domUpdates.ts";
-import { FigureSet, MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
+import { appendHtml, MENU_BUTTON_ATTRIBUTES, writeAttributes, writeBox, writeText } from "./domUpdates.ts";
 import { createInSyncFigure } from "./inSyncFigure.ts";
+import { createKeyedJoin } from "./keyedJoin.ts";
 import { stageHues } from "./termHues.ts";
 
 function createControllerBox(parent: Element) {
@@ -39,6 +40,7 @@ function createControllerBox(parent: Element) {
   ) => {
     const text = buildControllerLines(controller, alias, box, frame.virtualNow);
     const isSharded = frame.sharded !== undefined;
+    writeBox(element, box);
     drawMembers(controller.group, box, isSharded);
     for (const [line, span] of lines) writeText(span, text[line]);
     writeAttributes(element, {
@@ -50,50 +52,35 @@ function createControllerBox(parent: Element) {
       "data-selected": isSelected ? "" : undefined,
     });
   };
-  return { element, draw, remove: () => element.remove() };
+  return { element, draw };
 }
 
-const BOX_KEY = "controller";
-const countdownKey = ({ kind, replicas }: CountdownBox) => `${kind} ${replicas}`;
-
-/** Adds the in-sync set to `drawing` and `labels`, and the rest to `nodes`. Without a controller, it draws nothing. */
-export function createControllerFigure(drawing: Element, labels: Element, nodes: Element) {
-  const inSync = createInSyncFigure(drawing, labels);
+/** Adds the in-sync set to `drawing`, and the rest to `nodes`. Without a controller, it draws nothing. */
+export function createControllerFigure(drawing: Element, nodes: Element) {
+  const drawInSync = createInSyncFigure(drawing);
   const parent = appendHtml(nodes, "div", "");
-  const boxes = new FigureSet(
-    (_: ControllerBox) => BOX_KEY,
+  const boxes = createKeyedJoin(
+    parent,
+    (_: ControllerBox) => "controller",
     () => createControllerBox(parent),
   );
-  const bars = new FigureSet(countdownKey, () => createCountdownFigure(parent));
-  const drawBadges = createMemberBadges(parent);
-  let placedLayout: StageLayout | undefined;
-
-  const buildInput = (
-    frame: Frame,
-    size: StageSize,
-    replicaCount: number,
-  ): Pick<StageInput, "controller" | "inSync" | "countdowns"> | undefined =>
-    frame.controller && {
-      controller: placeController(size, replicaCount, frame.controller.group !== undefined),
-      inSync: frame.controller.assignment.inSync,
-      countdowns: frame.controller.countdowns.map(({ kind, replicaId }) => ({ kind, replicaId })),
-    };
+  const bars = createKeyedJoin(
+    parent,
+    ({ kind, replicas }: CountdownBox) => `${kind} ${replicas}`,
+    () => createCountdownFigure(parent),
+  );
 
   const draw = (frame: Frame, layout: StageLayout, isSelected: boolean, alias: ControllerAlias | undefined) => {
-    const { controller: box, countdowns = [] } = layout;
-    if (layout !== placedLayout) {
-      placedLayout = layout;
-      inSync.draw(layout.inSync);
-      boxes.placeAll(box ? [box] : [], ({ element }, position) => writeBox(element, position));
-      bars.placeAll(countdowns, (bar, position) => bar.applyLayout(position));
-    }
-    drawBadges(frame, layout, box);
     const { controller, virtualNow } = frame;
-    if (controller === undefined || box === undefined) return;
-    boxes.get(BOX_KEY)?.draw(box, frame, controller, alias, isSelected);
-    for (const position of countdowns)
-      bars.get(countdownKey(position))?.draw(position, controller.countdowns, virtualNow);
+    const { countdowns = [], assignment } = controller ?? {};
+    drawInSync(layout, assignment?.inSync ?? [], assignment?.leader);
+    boxes.update(layout.controller ? [layout.controller] : []).each((figure, box) => {
+      if (controller !== undefined) figure.draw(box, frame, controller, alias, isSelected);
+    });
+    bars
+      .update(layout.controller ? placeCountdowns(layout.controller, countdowns) : [])
+      .each((bar, box) => bar.draw(box, countdowns, virtualNow));
   };
 
-  return { buildInput, draw };
+  return { draw };
 }

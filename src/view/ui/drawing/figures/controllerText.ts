@@ -5,8 +5,8 @@ import { type Micros, micros, seconds, toMillis } from "../../../../base/units.t
 import type { ControllerFrame, Countdown } from "../../../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
 import { countUnitedMembers } from "../../../../model/protocol/controller/controllerPrediction.ts";
+import type { ControllerBox } from "../../../layout/controller/controllerPlacement.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
-import type { ControllerBox } from "../../../layout/stage/stageInput.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { CONDITION_LABELS, describeMembers } from "../../../store/controller/controllerStatusText.ts";
 import { formatNames } from "../../../store/format.ts";

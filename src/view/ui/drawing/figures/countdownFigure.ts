@@ -1,7 +1,7 @@
 /** A labelled bar for a timeout that will run out unless something is repaired. */
 import type { Micros } from "../../../../base/units.ts";
 import type { Countdown } from "../../../../model/protocol/controller/controller.ts";
-import type { CountdownBox } from "../../../layout/controller/controllerOverlays.ts";
+import type { CountdownBox } from "../../../layout/controller/controllerPlacement.ts";
 import { describeCountdown } from "./controllerText.ts";
 import { appendHtml, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 
@@ -10,13 +10,11 @@ export function createCountdownFigure(parent: Element) {
   const [subject, time] = [appendHtml(element, "span", ""), appendHtml(element, "span", "")];
   const bar = appendHtml(appendHtml(element, "div", "stage-timeout-bar"), "div", "");
 
-  const applyLayout = (box: CountdownBox) => {
-    writeBox(element, box);
-    writeAttribute(element, "data-large", box.isLarge ? "" : undefined);
-  };
-
   /** Shows the soonest of the countdowns that belong to `box`. */
-  const draw = ({ kind, replicas }: CountdownBox, countdowns: readonly Countdown[], now: Micros) => {
+  const draw = (box: CountdownBox, countdowns: readonly Countdown[], now: Micros) => {
+    const { kind, replicas, isLarge } = box;
+    writeBox(element, box);
+    writeAttribute(element, "data-large", isLarge ? "" : undefined);
     const nextCountdown = countdowns.find(
       (countdown) => countdown.kind === kind && replicas.includes(countdown.replicaId),
     );
@@ -27,5 +25,5 @@ export function createCountdownFigure(parent: Element) {
     writeStyle(bar, "width", `${Math.round(200 * text.fraction) / 2}%`);
   };
 
-  return { applyLayout, draw, remove: () => element.remove() };
+  return { element, draw };
 }

@@ -3,6 +3,8 @@ import type { Box } from "../../../layout/geometry.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 
+export const MENU_BUTTON_ATTRIBUTES = { role: "button", "aria-haspopup": "menu", "aria-expanded": "false" };
+
 type OptionalFields<Type> = { readonly [Key in keyof Type]?: Type[Key] | undefined };
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
@@ -55,7 +57,7 @@ export function writeStyle(element: HTMLElement | SVGElement, name: string, valu
 }
 
 /** Sets position and size in stage units. Omitted values fall back to the stylesheet. */
-export function writeBox(element: HTMLElement, { x, y, width, height }: OptionalFields<Box>): void {
+export function writeBox(element: HTMLElement | SVGElement, { x, y, width, height }: OptionalFields<Box>): void {
   for (const [name, value] of Object.entries({ left: x, top: y, width, height }))
     writeStyle(element, name, value === undefined ? "" : `${Math.round(value * 10) / 10}px`);
 }

@@ -2,19 +2,11 @@
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ClientFrame } from "../../../../model/protocol/requests/clientFrame.ts";
-import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
-import type { DisplayVariant, StageScope } from "../../../layout/stage/stageSizes.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import type { ClientSummary } from "./clientFigure.ts";
 
-/** The labels in one layout. */
-export interface FollowingLayer {
-  readonly drawCopies: (frame: Frame) => void;
-  readonly remove: () => void;
-}
-
 export interface FollowingFeature {
-  readonly listVariants: (scope: StageScope, hasLeader: boolean) => readonly DisplayVariant[];
-  readonly createLayer: (nodes: Element, layout: StageLayout) => FollowingLayer;
-  readonly describeReplica: (frame: Frame, replicaId: ReplicaId) => string | undefined;
+  /** Draws a replica's version into its row of the replica's box. Returns its words for the accessible name. */
+  readonly drawCopy: (row: Element, frame: Frame, replicaId: ReplicaId, sizes: StageSizes) => string | undefined;
   readonly summariseClient: (frame: Frame, client: ClientFrame) => ClientSummary;
 }

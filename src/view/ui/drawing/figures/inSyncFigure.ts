@@ -1,30 +1,19 @@
-/** The outline of the in-sync set. Screen readers get the set from the names of the controller and the replicas. */
+/** A band that encloses and joins the replicas of the in-sync set. Screen readers get the set from their names. */
 
-import type { InSyncLabel, InSyncOutline } from "../../../layout/controller/controllerOverlays.ts";
-import { centreOf } from "../../../layout/geometry.ts";
-import { appendHtml, appendSvg, writeBox, writeText } from "./domUpdates.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import { cornersOf } from "../../../layout/geometry.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
+import { appendSvg, writeAttribute } from "./domUpdates.ts";
+import { formatLinkPath, formatPolyline } from "./linkFigure.ts";
 
-const LABELS: Readonly<Record<InSyncLabel["labelLength"], string>> = {
-  sentence: "in-sync set: a write waits for all of these",
-  name: "in-sync set",
-  short: "in sync",
-};
-
-export function createInSyncFigure(drawing: Element, labels: Element) {
-  const areas = appendSvg(drawing, "g");
-  const names = appendHtml(labels, "div", "strong muted");
-  const draw = (outline: InSyncOutline | undefined) => {
-    areas.replaceChildren();
-    names.replaceChildren();
-    for (const area of outline?.areas ?? [])
-      appendSvg(areas, "path", "stage-in-sync", {
-        d: `M${area.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}Z`,
-      });
-    for (const label of outline?.labels ?? []) {
-      const name = appendHtml(names, "span", "stage-label stage-in-sync-name", { "data-wording": label.labelLength });
-      writeText(name, LABELS[label.labelLength]);
-      writeBox(name, centreOf(label));
-    }
+/** Returns a function that draws the set. The band follows the links from `leader` to the other members. */
+export function createInSyncFigure(drawing: Element) {
+  const paths = ["stage-in-sync-edge", "stage-in-sync"].map((name) => appendSvg(drawing, "path", name));
+  return ({ replicas, pathBetween }: StageLayout, inSync: readonly ReplicaId[], leader?: ReplicaId): void => {
+    const members = replicas.filter(({ replicaId }) => inSync.includes(replicaId));
+    const hub = members.find(({ replicaId }) => replicaId === leader) ?? members[0];
+    const links = members.flatMap(({ replicaId }) => (hub && pathBetween(hub.replicaId, replicaId)) ?? []);
+    const d = [...members.map(({ box }) => `${formatPolyline(cornersOf(box))}Z`), ...links.map(formatLinkPath)];
+    for (const path of paths) writeAttribute(path, "d", d.join(""));
   };
-  return { draw };
 }

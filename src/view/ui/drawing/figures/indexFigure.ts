@@ -1,5 +1,13 @@
 /** Draws the index indicator: a bar, and a line that compares what a replica stores with what its searches see. */
-import { describeIndexState, formatIndexState, type IndexState } from "../../../store/search/indexState.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
+import {
+  describeIndexState,
+  formatIndexState,
+  type HiddenSpoiler,
+  type IndexState,
+} from "../../../store/search/indexState.ts";
 import { appendHtml, appendSvg, setVisible, writeAttribute, writeStyle, writeText } from "./domUpdates.ts";
 import { HOURGLASS_PATH } from "./indexShapes.ts";
 import { repeatPath } from "./textLine.ts";
@@ -38,18 +46,19 @@ export function createIndexFigure(parent: Element) {
   return { draw, remove: () => element.remove() };
 }
 
-/** The width of a card, in stage units, below which only one word fits. */
-const MIN_BRIEF_WIDTH = 108;
-
 const figures = new WeakMap<Element, ReturnType<typeof createIndexFigure>>();
 
-/** Adds the figure to a replica's card when the card first needs it. */
-function drawOnCard(card: Element, width: number, state: IndexState | undefined): void {
-  const figure = figures.get(card) ?? (state && createIndexFigure(card));
-  if (figure === undefined) return;
-  figures.set(card, figure);
-  figure.draw(state, width < MIN_BRIEF_WIDTH);
+/** Draws the indicator into its row of a replica's box. Returns its words for the accessible name. */
+export function drawIndexRow(
+  row: Element,
+  replica: ReplicaFrame,
+  frame: Frame,
+  { rows, isTerse }: StageSizes,
+  withheld: HiddenSpoiler,
+): string | undefined {
+  const state = describeIndexState(replica, frame, withheld);
+  const figure = figures.get(row) ?? (state && createIndexFigure(row));
+  if (figure !== undefined) figures.set(row, figure);
+  figure?.draw(rows.index > 0 ? state : undefined, isTerse);
+  return state && formatIndexState(state);
 }
-
-/** The part of the indicator that the stage loads lazily. */
-export const STAGE_INDEX_INDICATOR = { describe: describeIndexState, format: formatIndexState, drawOnCard };

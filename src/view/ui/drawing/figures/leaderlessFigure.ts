@@ -1,92 +1,125 @@
-/** Draws a leaderless replica. Its glyph shows how much it is missing, and its card says why. */
-import type { ReplicaLayout } from "../../../layout/stage/stageLayout.ts";
-import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
-import { FlickerFilter } from "./flickerFilter.ts";
-import { detailedLeaderlessCardText, formatLacking, simpleLeaderlessCardText } from "./leaderlessCardText.ts";
-import { createLeaderlessGlyph } from "./leaderlessGlyph.ts";
-import type { LeaderlessViewModel } from "./leaderlessViewModel.ts";
-import { createRecentItemsRow } from "./recentItemsRow.ts";
-import { createReplicaCard } from "./replicaCard.ts";
-import { createReplicaElement, type ReplicaUiState } from "./replicaElement.ts";
-import { glyphTextMetrics } from "./replicaGlyph.ts";
+/**
+ * Fills the box of a leaderless replica. Its header is coloured while the replica has a write that has not reached every
+ * replica. Protocol marks add the recently written items, and the hash ranges below the header.
+ */
 
-export function createLeaderlessFigure(parent: Element, replicaId: number) {
-  const body = createReplicaElement(parent, replicaId, createLeaderlessGlyph);
-  const card = createReplicaCard(body.element, createRecentItemsRow);
-  card.element.classList.add("stage-peer-card");
+import { scaleBand } from "d3";
+import { plural } from "../../../../base/formatText.ts";
+import { ZERO } from "../../../../base/units.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
+import { formatCount } from "../../../store/format.ts";
+import { describeLag } from "./backlogFigures.ts";
+import { appendSvg, writeAttribute } from "./domUpdates.ts";
+import { FlickerFilter } from "./flickerFilter.ts";
+import { ENVELOPE_SIZE, envelopePaths } from "./hintIcon.ts";
+import type { LeaderlessViewModel, ReplicationProgress } from "./leaderlessViewModel.ts";
+import { createRecentItemsRow } from "./recentItemsRow.ts";
+import { type BoxContent, buildLostSpan, type ReplicaBox, type ReplicaUiState } from "./replicaBox.ts";
+import { repeatPath, type TextSpan } from "./textLine.ts";
+
+/** The envelope has the coordinator's colour. */
+function buildHintSpan({ hints, hue, isStandIn }: LeaderlessViewModel, { isTerse }: StageSizes): TextSpan {
+  if (hints === undefined) return { text: isStandIn ? "empty" : "" };
+  const [filled, hollow] = envelopePaths(ENVELOPE_SIZE.width, ENVELOPE_SIZE.height);
+  return {
+    text: `${isTerse ? formatCount(hints.count) : plural(hints.count, "hint")} ${hints.receivers}`,
+    icons: { kind: "envelope", ...ENVELOPE_SIZE, filled, hollow, hue, isCentred: true },
+  };
+}
+
+/** One square per replica, filled once the write is on its disk. A bar marks the write quorum. */
+function listProgressSpans({ storedCount, total, writeQuorum }: ReplicationProgress, hue: number): readonly TextSpan[] {
+  const xOf = (index: number) => 11 * index + (writeQuorum !== undefined && index >= writeQuorum ? 6 : 0);
+  const square = (index: number) => `M${xOf(index) + 1} 4h8v8h-8z`;
+  const bar = writeQuorum === undefined ? "" : `M${11 * writeQuorum + 2.5} 0V16`;
+  const filled = repeatPath(square, 1, 0, storedCount);
+  const hollow = repeatPath(square, 1, storedCount, total - storedCount) + bar;
+  const icons = { kind: "replicas", width: xOf(total - 1) + 11, height: 16, filled, hollow, hue } as const;
+  return [{ text: "", icons }, { text: `${storedCount} of ${total} replicas` }];
+}
+
+function describeRole(model: LeaderlessViewModel, sizes: StageSizes, isSlowMotion: boolean): string {
+  const { isDown, nonVoter, metadataRole, state, isStandIn, unsettledWriter } = model;
+  if (metadataRole && !isDown && !nonVoter) return sizes.isTerse ? metadataRole.terse : metadataRole.words;
+  if (state !== "" || isStandIn) return state || "stand-in";
+  if (sizes.isTerse) return "";
+  if (sizes.scope === "all") return isSlowMotion ? model.lastTask : "";
+  // These words explain the header's colour.
+  return unsettledWriter === undefined ? "" : `new write via ${unsettledWriter}`;
+}
+
+/** `model` has no gaps and no unsettled write while they are too short-lived to show. */
+export function buildLeaderlessContent(
+  model: LeaderlessViewModel,
+  sizes: StageSizes,
+  uiState: ReplicaUiState,
+): BoxContent {
+  const { isDown, isStandIn, lag, missingCount, replication } = model;
+  const lagSpan = { text: lag ? `lag ${lag.text}` : "", className: lag?.isLong ? "stage-long-lag" : "" };
+  const lostSpan = buildLostSpan(isDown || isStandIn ? 0 : uiState.lostCount, sizes);
+  return {
+    ...model,
+    look: isDown ? "dead" : isStandIn ? "standIn" : "peer",
+    hue: model.unsettledHue ?? "settled",
+    role: describeRole(model, sizes, uiState.isSlowMotion),
+    term: undefined,
+    timer: undefined,
+    // The followed item's label counts its own hints, and a second count would seem to contradict it.
+    notes: sizes.isFollowing ? [] : [buildHintSpan(model, sizes)],
+    details: replication ? listProgressSpans(replication, model.hue) : [{ text: model.note, className: "faint" }],
+    footer: [
+      ...(lag?.isLong ? [lagSpan, lostSpan] : [lostSpan, lagSpan]),
+      // The count includes versions that were never acknowledged, so it does not say "stale".
+      { text: missingCount > 0 && !lag?.isLong ? `lacks ${formatCount(missingCount)}` : "" },
+    ],
+    queue: isStandIn ? undefined : { depth: missingCount, isBlocked: false },
+  };
+}
+
+/** Returns a function that draws the hash ranges side by side. An entry is true if that range is up to date. */
+function createRangeStrip(strip: Element): (ranges: readonly boolean[]) => void {
+  const drawing = appendSvg(strip, "svg", "", { viewBox: "0 0 100 5", preserveAspectRatio: "none" });
+  const paths = [true, false].map((agrees) => ({
+    agrees,
+    path: appendSvg(drawing, "path", "stage-range", { "data-differs": agrees ? undefined : "" }),
+  }));
+  return (ranges) => {
+    const lefts = scaleBand(ranges.keys(), [1, 99]).paddingInner(0.2);
+    // A range that differs is taller, as well as amber.
+    const piece = (index: number, agrees: boolean): string =>
+      `M${lefts(index)?.toFixed(1)} 0h${lefts.bandwidth().toFixed(1)}v${agrees ? 2 : 5}H${lefts(index)?.toFixed(1)}z`;
+    for (const { agrees, path } of paths)
+      writeAttribute(path, "d", ranges.map((value, index) => (value === agrees ? piece(index, agrees) : "")).join(""));
+  };
+}
+
+export function createLeaderlessFigure(box: ReplicaBox) {
+  const items = createRecentItemsRow(box.slots.log);
+  const drawRanges = createRangeStrip(box.slots.strip);
   const gapFilter = new FlickerFilter();
   const writeFilter = new FlickerFilter();
-  let sizes: StageSizes | undefined;
 
-  const applyLayout = (replica: ReplicaLayout, next: StageSizes) => {
-    sizes = next;
-    body.applyLayout(replica, next);
-    card.applyLayout(replica.card, next);
+  /** `markedId` is the id of the item that has a frame on every replica. */
+  const draw = (
+    model: LeaderlessViewModel,
+    markedId: string | undefined,
+    sizes: StageSizes,
+    uiState: ReplicaUiState,
+  ) => {
+    const { realNow, isSlowMotion, isAnimated } = uiState;
+    const isBehind = gapFilter.isSettled(model.missingCount > 0, realNow, isSlowMotion);
+    const hasOpenWrite = model.unsettledHue !== undefined || model.replication !== undefined;
+    const isUnsettled = writeFilter.isSettled(hasOpenWrite, realNow, isSlowMotion);
+    const hasRanges = sizes.scope === "all" && sizes.footerHeight > 0 && !model.isDown && !model.isStandIn;
+    drawRanges(hasRanges ? model.ranges.map((agrees) => agrees || !isBehind) : []);
+    if (sizes.rows.log > 0) items.draw(model.cells, markedId, sizes, isAnimated);
+    const settledModel = {
+      ...model,
+      ...(!isBehind && { missingCount: 0, lag: model.lag && describeLag(ZERO, false) }),
+      ...(!isUnsettled && { unsettledHue: undefined, unsettledWriter: undefined, replication: undefined }),
+    };
+    box.draw(buildLeaderlessContent(settledModel, sizes, uiState), uiState);
   };
 
-  /** Draws the replica. `markedId` is the id of the item that has a frame on every replica. */
-  const draw = (model: LeaderlessViewModel, markedId: string | undefined, uiState: ReplicaUiState) => {
-    if (sizes === undefined) return;
-    const role = model.isDown || model.nonVoter ? undefined : model.metadataRole;
-    // The followed item's label says what a stand-in is and holds.
-    const isBareStandIn = model.isStandIn && !sizes.copySpace;
-    const state = model.state || (isBareStandIn && model.hints === undefined ? "empty" : "");
-    const displayModel = { ...model, state: role ? (sizes.isTerse ? role.terse : role.words) : state };
-    const { realNow, isSlowMotion, isAnimated, isOpen } = uiState;
-    // A count of all stale items would seem to contradict the followed item's label.
-    const isBehind = gapFilter.isSettled(displayModel.missingCount > 0 && !sizes.hidesLog, realNow, isSlowMotion);
-    const isUnsettled = writeFilter.isSettled(
-      displayModel.unsettledHue !== undefined || displayModel.replication !== undefined,
-      realNow,
-      isSlowMotion,
-    );
-    const stateText = displayModel.state === "" && isSlowMotion ? displayModel.lastTask : displayModel.state;
-    body.glyph.draw({
-      name: displayModel.name,
-      isDown: displayModel.isDown,
-      isStandIn: model.isStandIn,
-      missingCount: isBehind ? displayModel.missingCount : 0,
-      ranges: isBehind ? displayModel.ranges : displayModel.ranges.map(() => true),
-      // The followed item's label takes the place of the words that explain the colour, and says more.
-      hue: isUnsettled && !sizes.hidesLog ? displayModel.unsettledHue : undefined,
-    });
-    // The cells need the legend, which comes with protocol marks.
-    const cells = sizes.detail === "plain" ? [] : displayModel.cells;
-    card.cells.draw(cells, markedId, isAnimated);
-    const replication = isUnsettled ? displayModel.replication : undefined;
-    const writer = isUnsettled && sizes.detail === "plain" ? model.unsettledWriter : undefined;
-    if (!body.isTextThrottled(`${stateText} ${replication?.storedCount} ${writer}`, uiState)) {
-      card.widen(cells.length * sizes.cellWidth);
-      const { detail, isTerse, hasNote } = sizes;
-      const isFull = detail === "full";
-      // A disc that is too small for the word leaves the count to the card.
-      const staleCount =
-        isBehind && !displayModel.isDown && !glyphTextMetrics(sizes.discRadius).showsTermWord
-          ? displayModel.missingCount
-          : 0;
-      const colourText = writer === undefined ? "" : isTerse ? "new write" : `new write via ${writer}`;
-      // A card with only this row has no other place for the count.
-      const rowText = sizes.visibleParts === "log" && detail === "plain" ? formatLacking(staleCount) : colourText;
-      card.labelCells(isBareStandIn ? "stand-in" : rowText);
-      const showsLowerRow = isFull || (detail === "short" && isOpen);
-      // The followed item's label counts its own hints, and a second count would seem to contradict it.
-      const shownModel = sizes.copySpace ? { ...displayModel, hints: undefined } : displayModel;
-      if (detail === "plain") card.setText(simpleLeaderlessCardText(shownModel, staleCount, sizes), false);
-      else
-        card.setText(
-          detailedLeaderlessCardText(displayModel, {
-            stateText,
-            staleCount,
-            replication,
-            isTerse,
-            isFull,
-            hasNote,
-          }),
-          showsLowerRow,
-        );
-    }
-    body.draw(displayModel, uiState);
-  };
-
-  return { applyLayout, draw, card: card.element, remove: body.remove };
+  return { ...box, draw };
 }

@@ -1,7 +1,6 @@
 /** Derives what the stage shows for a leaderless replica: stale items, partly replicated writes and stored hints. */
 
 import { plural } from "../../../../base/formatText.ts";
-import { formatDuration } from "../../../../base/formatTime.ts";
 import { isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../../../model/protocol/config/effectiveConfig.ts";
@@ -13,7 +12,7 @@ import { displayName } from "../../../names/shownNames.ts";
 import { findMemberRoleBeside } from "../../../store/controller/controllerStatusText.ts";
 import { formatCount, formatNames } from "../../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
-import { LONG_LAG } from "./backlogText.ts";
+import { describeLag, type LagView, LONG_LAG } from "./backlogFigures.ts";
 import { coordinatorHue } from "./coordinatorHues.ts";
 import type { ItemCellState } from "./itemShapes.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
@@ -36,15 +35,15 @@ export interface LeaderlessViewModel {
   readonly isDown: boolean;
   readonly isStandIn: boolean;
   readonly missingCount: number;
-  /** The formatted lag if it is long. Otherwise empty. */
-  readonly lagText: string;
+  /** Undefined for a stand-in, and for a replica that is joining or removed. */
+  readonly lag: LagView | undefined;
   /** For each hash range, whether this replica matches the merged data of all replicas. */
   readonly ranges: readonly boolean[];
   /** Colour number of the replica. */
   readonly hue: number;
-  /** The colour of the disc. See {@link findUnsettledHue}. */
+  /** The colour of the header. See {@link findUnsettledHue}. */
   readonly unsettledHue: number | undefined;
-  /** The name of the coordinator whose colour the disc has. */
+  /** The name of the coordinator whose colour the header has. */
   readonly unsettledWriter: string | undefined;
   /** A short status such as "down". Empty for a healthy member. */
   readonly state: string;
@@ -113,7 +112,7 @@ export function findWriteQuorum({ config: { cluster }, replicas, metadata }: Fra
   ).needed;
 }
 
-/** What the metadata means for a replica: for its card, for a narrow card and for its accessible name. */
+/** What the metadata means for a replica: for its box, for a narrow box and for its accessible name. */
 function describeMetadataRole(
   { replicaId, alive, status: { conditions } }: ReplicaFrame,
   frame: Frame,
@@ -201,7 +200,7 @@ export function buildLeaderlessViewModel(
     isDown: !alive,
     isStandIn,
     missingCount: peer.staleItemCount,
-    lagText: nonVoter === undefined && replica.lag >= LONG_LAG ? formatDuration(replica.lag) : "",
+    lag: nonVoter || isStandIn ? undefined : describeLag(replica.lag, replica.lag >= LONG_LAG),
     ranges: peer.ranges,
     hue: coordinatorHue(replicaId, cluster),
     unsettledHue: writer === undefined ? undefined : coordinatorHue(writer, cluster),
@@ -284,7 +283,7 @@ function accessibleName(
     const receivers = hints.filter(({ count: hintCount }) => hintCount > 0).map(({ to }) => to);
     parts.push(`holds ${plural(model.hints.count, "hint")} for ${formatNames(receivers)}`);
   }
-  if (model.lagText !== "") parts.push(`lag ${model.lagText}`);
+  if (model.lag?.isLong) parts.push(`lag ${model.lag.text}`);
   parts.push(...model.faults.map(({ spokenText }) => spokenText));
   return parts.join(", ");
 }

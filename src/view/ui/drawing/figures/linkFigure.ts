@@ -3,6 +3,7 @@
  * for its faults. When messages are too quick to follow, the line is wider and has a number.
  */
 
+import { line, pathRound } from "d3";
 import { type Address, isClient } from "../../../../base/ids.ts";
 import { micros } from "../../../../base/units.ts";
 import { direction, movePoint, type Point } from "../../../layout/geometry.ts";
@@ -21,6 +22,7 @@ import { formatLatency } from "../../../store/format.ts";
 import {
   appendHtml,
   appendSvg,
+  MENU_BUTTON_ATTRIBUTES,
   setVisible,
   writeAttribute,
   writeAttributes,
@@ -28,7 +30,6 @@ import {
   writeStyle,
   writeText,
 } from "./domUpdates.ts";
-import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
 
 interface LinkView {
   readonly state: LinkState;
@@ -74,8 +75,8 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     layout = next;
     distance = next.regionRoundTrip === undefined ? "" : formatLatency(micros(next.regionRoundTrip / 2));
     drawnKey = "";
-    writeAttributes(hit, { d: pathData(next.path), "stroke-width": isTouch ? 30 : 18 });
-    writeAttribute(focus, "d", pathData(next.path));
+    writeAttributes(hit, { d: formatLinkPath(next.path), "stroke-width": isTouch ? 30 : 18 });
+    writeAttribute(focus, "d", formatLinkPath(next.path));
     writeBox(label, next.labelCentre);
   };
 
@@ -108,12 +109,7 @@ export function createLinkFigure(parent: Element, labels: Element, from: Address
     writeText(label, text);
   };
 
-  const remove = () => {
-    element.remove();
-    label.remove();
-  };
-
-  return { applyLayout, draw, remove };
+  return { element, applyLayout, draw, removeParts: () => label.remove() };
 }
 
 /** A key that changes whenever the link must be redrawn. */
@@ -140,22 +136,22 @@ function keyOf(view: LinkView): string {
 type LineParts = Readonly<Record<"line" | "cutLine" | "bars" | "arrow", SVGPathElement>>;
 
 function drawLines({ path }: LinkLayout, style: ReturnType<typeof linkStyle>, view: LinkView, parts: LineParts): void {
-  const { line, cutLine, bars, arrow } = parts;
+  const { line: openLine, cutLine, bars, arrow } = parts;
   const isOneWay = style === "cutForth" || style === "cutBack";
   const isClosed = style === "walled" || style === "cutBoth";
   // The direction that still works is on its own side of the link, like the messages.
   const openPath = offsetPath(style === "cutForth" ? reversePath(path) : path, isOneWay ? LANE_OFFSET_PX : 0);
-  writeAttribute(line, "d", pathData(openPath));
+  writeAttribute(openLine, "d", formatLinkPath(openPath));
   const dashes = style === "slow" && view.isSolid ? "" : linkDashes(view.state);
-  writeAttribute(line, "stroke-dasharray", isClosed ? DOTS : dashes || undefined);
-  writeStyle(line, "stroke-width", view.perSecond > 0 ? `${trafficWidth(view.perSecond).toFixed(1)}px` : "");
+  writeAttribute(openLine, "stroke-dasharray", isClosed ? DOTS : dashes || undefined);
+  writeStyle(openLine, "stroke-width", view.perSecond > 0 ? `${trafficWidth(view.perSecond).toFixed(1)}px` : "");
   setVisible(cutLine, isOneWay);
   setVisible(arrow, isOneWay);
   setVisible(bars, isOneWay || style === "cutBoth");
   if (style === "cutBoth") writeAttribute(bars, "d", barsAt(path, [-CROSSBAR.apart, CROSSBAR.apart]));
   if (!isOneWay) return;
   const blockedPath = offsetPath(reversePath(openPath), 2 * LANE_OFFSET_PX);
-  writeAttribute(cutLine, "d", pathData(blockedPath));
+  writeAttribute(cutLine, "d", formatLinkPath(blockedPath));
   writeAttribute(bars, "d", barsAt(blockedPath, [0]));
   writeAttribute(arrow, "d", arrowAt(openPath.b, headingOnPath(openPath, 1)));
 }
@@ -164,8 +160,13 @@ function perpendicular({ x, y }: Point): Point {
   return { x: -y, y: x };
 }
 
-function lineThrough(...points: readonly Point[]): string {
-  return `M${points.map(({ x, y }) => `${round1(x)} ${round1(y)}`).join("L")}`;
+const POLYLINE = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+).digits(1);
+
+export function formatPolyline(points: readonly Point[]): string {
+  return POLYLINE(points) ?? "";
 }
 
 /** Short lines across a path, at these distances in CSS pixels from its middle. */
@@ -174,7 +175,7 @@ function barsAt(path: LinkPath, offsets: readonly number[]): string {
   const normal = perpendicular(heading);
   const bars = offsets.map((offset) => {
     const point = movePoint(pointOnPath(path, 0.5), heading, offset);
-    return lineThrough(movePoint(point, normal, CROSSBAR.half), movePoint(point, normal, -CROSSBAR.half));
+    return formatPolyline([movePoint(point, normal, CROSSBAR.half), movePoint(point, normal, -CROSSBAR.half)]);
   });
   return bars.join("");
 }
@@ -182,7 +183,7 @@ function barsAt(path: LinkPath, offsets: readonly number[]): string {
 function arrowAt(tip: Point, heading: Point): string {
   const normal = perpendicular(heading);
   const base = movePoint(tip, heading, -9);
-  return lineThrough(movePoint(base, normal, 6), tip, movePoint(base, normal, -6));
+  return formatPolyline([movePoint(base, normal, 6), tip, movePoint(base, normal, -6)]);
 }
 
 function offsetPath(path: LinkPath, offset: number): LinkPath {
@@ -196,11 +197,10 @@ function offsetPath(path: LinkPath, offset: number): LinkPath {
   };
 }
 
-function pathData({ a, b, controlPoint }: LinkPath): string {
-  const middle = controlPoint === undefined ? "L" : `Q${round1(controlPoint.x)} ${round1(controlPoint.y)} `;
-  return `M${round1(a.x)} ${round1(a.y)}${middle}${round1(b.x)} ${round1(b.y)}`;
-}
-
-function round1(value: number): number {
-  return Math.round(value * 10) / 10;
+export function formatLinkPath({ a, b, controlPoint }: LinkPath): string {
+  if (controlPoint === undefined) return formatPolyline([a, b]);
+  const path = pathRound(1);
+  path.moveTo(a.x, a.y);
+  path.quadraticCurveTo(controlPoint.x, controlPoint.y, b.x, b.y);
+  return path.toString();
 }

@@ -24,6 +24,8 @@ export interface LogFigureView {
   readonly lastLogIndex: number;
   /** Acknowledged writes that will be rolled back, including those at skipped indices. */
   readonly doomedCount: number;
+  /** True while those writes are only at risk. */
+  readonly isLossPending: boolean;
   /** For each cell, the highest term that some replica has at this index; 0 if none has an entry there. */
   readonly terms: readonly number[];
   readonly hues: TermHues;
@@ -39,7 +41,7 @@ const SLIDE_ANIMATION = { duration: 180, easing: "cubic-bezier(.2, 0, 0, 1)" };
 
 /** Adds the drawing of a log to `parent`, with its upper left corner at the origin. */
 export function createLogFigure(parent: Element) {
-  const element = appendSvg(parent, "g", "stage-strip");
+  const element = appendSvg(parent, "g", "stage-strip", { transform: "translate(0 2)" });
   const row = appendSvg(element, "g");
   const marks = {
     fold: appendSvg(element, "path", "muted"),
@@ -48,25 +50,19 @@ export function createLogFigure(parent: Element) {
     applied: appendSvg(element, "path", "filled"),
   };
   const cells: CellFigure[] = [];
-  let sizes: StageSizes | undefined;
+  let drawnSizes: StageSizes | undefined;
   let placedLayout: LogCellLayout | undefined;
   let lastStart: number | undefined;
   let lastDrawn: { readonly view: LogFigureView; readonly hues: readonly number[] } | undefined;
 
-  const resize = (next: StageSizes) => {
-    sizes = next;
-    placedLayout = undefined;
-    lastDrawn = undefined;
-  };
-
   /** Draws the log. With `isAnimated`, its cells move to their new positions in 180 ms. */
-  const draw = (log: LogFigureView, isAnimated: boolean) => {
-    if (sizes === undefined) return;
+  const draw = (log: LogFigureView, sizes: StageSizes, isAnimated: boolean) => {
+    if (sizes !== drawnSizes) [drawnSizes, placedLayout, lastDrawn] = [sizes, undefined, undefined];
     // A log changes in few frames, and comparing its data is much faster than reading its DOM attributes.
     const hues = log.cells.map(({ term }) => log.hues(term));
     if (lastDrawn !== undefined && isSameLog(lastDrawn.view, log) && isSameList(lastDrawn.hues, hues)) return;
     lastDrawn = { view: log, hues };
-    const isPlainDetail = sizes.detail === "plain";
+    const isPlainDetail = sizes.scope !== "all";
     const view = isPlainDetail ? withSkippedLosses(log) : log;
     while (cells.length < view.cells.length) cells.push(createCell(row));
     const cellLayout = layoutLogCells(isPlainDetail ? [...view.indices.keys()] : view.indices, sizes.cellWidth);
@@ -93,7 +89,7 @@ export function createLogFigure(parent: Element) {
     lastStart = start;
   };
 
-  return { element, rule: marks.rule, resize, draw };
+  return { draw };
 }
 
 function isContiguous({ indices }: LogFigureView): boolean {
@@ -125,6 +121,7 @@ function isSameLog(a: LogFigureView, b: LogFigureView): boolean {
   return (
     a.commitIndex === b.commitIndex &&
     a.doomedCount === b.doomedCount &&
+    a.isLossPending === b.isLossPending &&
     a.lastApplied === b.lastApplied &&
     a.lastLogIndex === b.lastLogIndex &&
     isSameList(a.indices, b.indices) &&
@@ -164,10 +161,10 @@ function drawCell(
   view: LogFigureView,
   position: number,
   width: number,
-  { detail, showsCellDigits, scope }: StageSizes,
+  { showsCellDigits, scope }: StageSizes,
 ): void {
   const { term = 0, isDoomed = false, voterCount } = view.cells[position] ?? {};
-  const isPlainDetail = detail === "plain";
+  const isPlainDetail = scope !== "all";
   writeAttribute(cell.box, "rx", voterCount === undefined ? undefined : width);
   writeAttribute(cell.group, "data-members", voterCount === undefined ? undefined : "");
   const isCommitted = (view.indices[position] ?? 0) <= view.commitIndex;
@@ -199,23 +196,26 @@ function foldPath(x: number, height: number): string {
 function drawMarks(
   view: LogFigureView,
   cells: LogCellLayout,
-  { cellHeight, isTerse, detail }: StageSizes,
+  { cellHeight, isTerse, scope }: StageSizes,
   marks: Marks,
 ): void {
   writeAttribute(marks.fold, "d", cells.foldCentres.map((x) => foldPath(x, cellHeight)).join(""));
-  const isPlainDetail = detail === "plain";
+  const isPlainDetail = scope !== "all";
   const committed = isPlainDetail ? undefined : entryEndX(view.indices, cells, view.commitIndex);
-  const overhang = isTerse ? 2 : 4;
+  const overhang = 2;
   writeAttribute(
     marks.commit,
     "d",
     committed === undefined ? "" : `M${committed} ${-overhang}V${cellHeight + overhang}`,
   );
   const applied = isPlainDetail || isTerse ? undefined : entryCentreX(view.indices, cells, view.lastApplied);
-  writeAttribute(marks.applied, "d", applied === undefined ? "" : `M${applied} ${cellHeight + 4}l6 8h-12Z`);
+  writeAttribute(marks.applied, "d", applied === undefined ? "" : `M${applied} ${cellHeight + 4}l5 7h-10Z`);
   const doomedXs = view.cells.flatMap((cell, index) => (cell.isDoomed ? [cells.lefts[index] ?? 0] : []));
   const [first, last = 0] = [doomedXs[0], doomedXs.at(-1)];
-  writeAttribute(marks.rule, "d", first === undefined ? "" : `M${first} ${cellHeight + 3}H${last + cells.cellWidth}`);
+  writeAttributes(marks.rule, {
+    d: first === undefined ? "" : `M${first} ${cellHeight + 2}H${last + cells.cellWidth}`,
+    class: view.isLossPending ? "stage-at-risk" : "lost",
+  });
 }
 
 /** Slides a row in from `cells` cells to the right. `width` is one cell's width in CSS pixels. */

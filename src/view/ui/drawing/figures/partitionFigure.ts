@@ -3,11 +3,12 @@
 import type { PartitionBoundary } from "../../../layout/faults/partitionBoundary.ts";
 import { PARTITION_EDGE_WIDTH } from "../../../layout/stage/stageSizes.ts";
 import { appendSvg, setVisible, writeAttributes, writeStyle } from "./domUpdates.ts";
+import { formatPolyline } from "./linkFigure.ts";
 
 /** Gives each hatch pattern a unique id. */
 let patternCount = 0;
 
-/** A healed or planned partition has only the hatching, without an edge. */
+/** A planned partition has only the hatching, without an edge. */
 export function createPartitionFigure(parent: Element, isFaint = false) {
   patternCount += 1;
   const hatchId = `stage-hatch-${patternCount}`;
@@ -26,15 +27,11 @@ export function createPartitionFigure(parent: Element, isFaint = false) {
   const hatch = appendSvg(element, "path", "", { "stroke-opacity": 0.5 });
   writeStyle(hatch, "stroke", `url(#${hatchId})`);
 
-  const draw = (boundary: PartitionBoundary | undefined, opacity?: number) => {
+  const draw = (boundary: PartitionBoundary | undefined) => {
     setVisible(element, boundary !== undefined);
     if (boundary === undefined) return;
-    writeAttributes(element, { opacity });
     const { lines, marks, width } = boundary;
-    const paths = [...lines, ...marks].map((line) =>
-      line.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L"),
-    );
-    const d = paths.map((path) => `M${path}`).join("");
+    const d = [...lines, ...marks].map(formatPolyline).join("");
     for (const [index, part] of [...solidParts, hatch].entries())
       writeAttributes(part, { d, "stroke-width": index === 0 && !isFaint ? width + PARTITION_EDGE_WIDTH : width });
   };

@@ -18,7 +18,7 @@ const THIN_STROKE_BELOW_PX = 16;
 
 /** Appends the row with its top-left corner at the origin. */
 export function createRecentItemsRow(parent: Element) {
-  const element = appendSvg(parent, "g", "stage-items");
+  const element = appendSvg(parent, "g", "stage-items", { transform: "translate(0 2)" });
   // The row and the frame are in one group, so that the frame moves with its cell.
   const group = appendSvg(element, "g");
   const row = appendSvg(group, "g");
@@ -29,16 +29,16 @@ export function createRecentItemsRow(parent: Element) {
     rx: 2,
   });
   const figures: ReturnType<typeof cellFigure>[] = [];
-  let sizes: StageSizes | undefined;
+  let drawnSizes: StageSizes | undefined;
   let shownCells: readonly RecentItemCell[] = [];
 
   const resize = (next: StageSizes) => {
-    sizes = next;
+    drawnSizes = next;
     const { cellWidth: width, cellHeight: height } = next;
     writeAttribute(element, "data-fine", width < THIN_STROKE_BELOW_PX ? "" : undefined);
     for (const figure of figures.splice(0)) figure.group.remove();
-    // The frame keeps close to a narrow cell, so that it does not hide the next cell.
-    const markOffset = width >= THIN_STROKE_BELOW_PX ? 3 : 1;
+    // The frame keeps close to its cell, so that it does not hide the next one.
+    const markOffset = 1;
     writeAttributes(frame, {
       x: -markOffset,
       y: -markOffset,
@@ -48,8 +48,13 @@ export function createRecentItemsRow(parent: Element) {
   };
 
   /** Outlines the item whose id is `markedId`. With `isAnimated`, cells animate to their new positions. */
-  const draw = (cells: readonly RecentItemCell[], markedId: string | undefined, isAnimated: boolean) => {
-    if (sizes === undefined) return;
+  const draw = (
+    cells: readonly RecentItemCell[],
+    markedId: string | undefined,
+    sizes: StageSizes,
+    isAnimated: boolean,
+  ) => {
+    if (sizes !== drawnSizes) resize(sizes);
     const { cellWidth: width } = sizes;
     while (figures.length < cells.length) figures.push(cellFigure(row, figures.length * width));
     for (const [index, figure] of figures.entries()) {
@@ -66,7 +71,7 @@ export function createRecentItemsRow(parent: Element) {
     shownCells = cells;
   };
 
-  return { element, resize, draw };
+  return { draw };
 }
 
 function cellFigure(row: SVGGElement, x: number) {

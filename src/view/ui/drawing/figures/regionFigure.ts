@@ -1,8 +1,8 @@
 /** Draws each region as a box behind everything else on the stage. Its title is a button that opens its menu. */
 import { nameOf } from "../../../../base/ids.ts";
-import type { RegionBox } from "../../../layout/stage/fitToViewport.ts";
-import { appendHtml, appendSvg, writeAttribute, writeBox } from "./domUpdates.ts";
-import { FigureSet, MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
+import type { RegionBox } from "../../../layout/network/regionBoxes.ts";
+import { appendHtml, appendSvg, MENU_BUTTON_ATTRIBUTES, writeAttribute, writeBox, writeStyle } from "./domUpdates.ts";
+import { createKeyedJoin } from "./keyedJoin.ts";
 
 function createTitledBox(areas: Element, titles: Element, name: string) {
   const area = appendSvg(areas, "rect", "stage-region", { rx: 8 });
@@ -16,15 +16,14 @@ function createTitledBox(areas: Element, titles: Element, name: string) {
     d: "M0 0l4 4 4-4",
   });
   return {
+    element: title,
     applyLayout: ({ box, label, replicas }: RegionBox): void => {
       for (const [attribute, value] of Object.entries(box)) writeAttribute(area, attribute, String(value));
-      writeBox(title, label);
+      writeBox(title, { ...label, width: undefined });
+      writeStyle(title, "max-width", `${label.width}px`);
       writeAttribute(title, "aria-label", `Region ${name}: ${replicas.map(nameOf).join(", ")}`);
     },
-    remove: (): void => {
-      area.remove();
-      title.remove();
-    },
+    removeParts: (): void => area.remove(),
   };
 }
 
@@ -32,11 +31,13 @@ function createTitledBox(areas: Element, titles: Element, name: string) {
 export function createRegionFigure(svg: Element, nodes: Element) {
   const areas = appendSvg(svg, "g");
   const titles = appendHtml(nodes, "div", "");
-  const figures = new FigureSet(
+  const figures = createKeyedJoin(
+    titles,
     ({ name }: RegionBox) => name,
     ({ name }) => createTitledBox(areas, titles, name),
   );
   return {
-    draw: (regions: readonly RegionBox[]) => figures.placeAll(regions, (figure, region) => figure.applyLayout(region)),
+    draw: (regions: readonly RegionBox[]) =>
+      figures.update(regions).each((figure, region) => figure.applyLayout(region)),
   };
 }

@@ -1,103 +1,100 @@
-/** Draws all replicas, using the leader-based or leaderless figure as appropriate. */
+/** Draws the boxes of all replicas, and lets the lazily loaded features fill their slots. */
 
 import { assertDefined } from "../../../../base/assert.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { ReplicaLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
-import type { HiddenSpoiler } from "../../../store/search/indexState.ts";
-import { FigureSet } from "./figureSet.ts";
+import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
+import type { ReplicaLayout } from "../../../layout/stage/clientSlots.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
+import { createKeyedJoin, type KeyedJoin } from "./keyedJoin.ts";
+import type { LazyStageFeatures } from "./lazyStageFeatures.ts";
 import type { createLeaderlessFigure } from "./leaderlessFigure.ts";
 import { createRaftReplicaFigure } from "./raftReplicaFigure.ts";
-import type { ReplicaUiState } from "./replicaElement.ts";
+import { createReplicaBox, type ReplicaBox, type ReplicaUiState } from "./replicaBox.ts";
 import { buildClusterContext, buildReplicaViewModel } from "./replicaViewModel.ts";
-import type { LAZY_STAGE_FEATURES } from "./ringTransition.ts";
+import type { VectorField } from "./vectorFeature.ts";
 
-type UiStateOf = (id: ReplicaId) => ReplicaUiState;
+/** Fills the slots of a replica's box, and returns the state with which the rest is drawn. */
+type PrepareBox = (replica: ReplicaFrame, slots: ReplicaBox["slots"]) => ReplicaUiState;
 
-type LazyCode = typeof LAZY_STAGE_FEATURES;
-type LeaderlessCode = LazyCode["leaderless"];
-
-const idOf = ({ replicaId }: ReplicaLayout) => replicaId;
+const idOf = ({ replicaId }: ReplicaLayout): ReplicaId => replicaId;
 
 export class ReplicaFigures {
-  readonly #followers: FigureSet<ReplicaLayout, ReturnType<typeof createRaftReplicaFigure>>;
-  readonly #peers: FigureSet<ReplicaLayout, ReturnType<typeof createLeaderlessFigure>>;
-  readonly #leaderless: LeaderlessCode | undefined;
-  readonly #indicator: LazyCode["indexIndicator"] | undefined;
+  readonly #followers: KeyedJoin<ReplicaLayout, ReturnType<typeof createRaftReplicaFigure>>;
+  readonly #peers: KeyedJoin<ReplicaLayout, ReturnType<typeof createLeaderlessFigure>>;
+  readonly #lazy: LazyStageFeatures | undefined;
   #layout: StageLayout | undefined;
-  #hasPeers: boolean | undefined;
+  #fields: VectorField[] = [];
 
-  /** Without `lazy`, only leader-based clusters can be drawn, and without their index indicators. */
-  constructor(parent: Element, lazy: LazyCode | undefined) {
-    this.#leaderless = lazy?.leaderless;
-    this.#indicator = lazy?.indexIndicator;
-    this.#followers = new FigureSet(idOf, ({ replicaId }) => createRaftReplicaFigure(parent, replicaId));
-    this.#peers = new FigureSet(idOf, ({ replicaId }) => this.#requireLeaderless().createFigure(parent, replicaId));
+  /** Without `lazy`, only leader-based clusters can be drawn. */
+  constructor(parent: Element, lazy: LazyStageFeatures | undefined) {
+    this.#lazy = lazy;
+    const createBox = ({ replicaId }: ReplicaLayout): ReplicaBox => createReplicaBox(parent, replicaId);
+    this.#followers = createKeyedJoin(parent, idOf, (replica) => createRaftReplicaFigure(createBox(replica)));
+    this.#peers = createKeyedJoin(parent, idOf, (replica) => this.#leaderless.createFigure(createBox(replica)));
   }
 
-  draw(frame: Frame, layout: StageLayout, uiStateOf: UiStateOf, withheld: HiddenSpoiler): void {
+  /** The canvases of the boxes. Empty if the boxes have no space for vectors. */
+  get fields(): readonly VectorField[] {
+    return this.#fields;
+  }
+
+  draw(frame: Frame, layout: StageLayout, prepareBox: PrepareBox): void {
     const hasPeers = frame.recentWrites !== undefined;
-    // The indicators of the previous layout may have to be hidden.
-    const drawsIndexes = layout.sizes.showsIndex || this.#layout?.sizes.showsIndex === true;
-    if (layout !== this.#layout || hasPeers !== this.#hasPeers) {
+    // The layout changes with the kind of cluster.
+    if (layout !== this.#layout) {
       this.#layout = layout;
-      this.#hasPeers = hasPeers;
-      const { replicas, sizes } = layout;
-      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, replica) =>
-        figure.applyLayout(replica, replica.offRingSizes ?? sizes, replicas),
-      );
-      this.#peers.placeAll(hasPeers ? replicas : [], (figure, replica) =>
-        figure.applyLayout(replica, replica.offRingSizes ?? sizes),
-      );
+      this.#fields = [];
+      const placeBox = (box: Pick<ReplicaBox, "applyLayout" | "canvas">, replica: ReplicaLayout): void => {
+        box.applyLayout(replica, layout.sizes);
+        if (layout.sizes.rows.vectors > 0) this.#fields.push({ replicaId: replica.replicaId, canvas: box.canvas });
+      };
+      this.#followers.update(hasPeers ? [] : layout.replicas).each(placeBox);
+      this.#peers.update(hasPeers ? layout.replicas : []).each(placeBox);
     }
-    const withIndex = drawsIndexes ? this.#drawIndexes(frame, layout, withheld, uiStateOf) : uiStateOf;
-    if (hasPeers) this.#drawPeers(frame, withIndex);
-    else this.#drawFollowers(frame, withIndex);
+    if (hasPeers) this.#drawPeers(frame, layout, prepareBox);
+    else this.#drawFollowers(frame, layout, prepareBox);
   }
 
-  /** Draws the index indicators, and returns `uiStateOf` with their texts added. */
-  #drawIndexes(frame: Frame, layout: StageLayout, withheld: HiddenSpoiler, uiStateOf: UiStateOf): UiStateOf {
-    const indicator = this.#indicator;
-    if (indicator === undefined) return uiStateOf;
-    const texts = new Map<ReplicaId, string>();
-    for (const replica of frame.replicas) {
-      const { replicaId } = replica;
-      const state = indicator.describe(replica, frame, withheld);
-      const figure = this.#followers.get(replicaId) ?? this.#peers.get(replicaId);
-      const replicaLayout = layout.replicas.find((candidate) => candidate.replicaId === replicaId);
-      if (figure !== undefined && replicaLayout !== undefined)
-        indicator.drawOnCard(figure.card, replicaLayout.card.width, state);
-      if (state !== undefined) texts.set(replicaId, indicator.format(state));
-    }
-    return (id) => ({ ...uiStateOf(id), indexText: texts.get(id) });
+  get #leaderless(): LazyStageFeatures["leaderless"] {
+    return assertDefined(this.#lazy?.leaderless, "the code for leaderless replicas");
   }
 
-  #requireLeaderless(): LeaderlessCode {
-    return assertDefined(this.#leaderless, "the code for leaderless replicas");
-  }
-
-  #drawPeers(frame: Frame, uiStateOf: UiStateOf): void {
-    const { buildContext, buildViewModel } = this.#requireLeaderless();
+  #drawPeers(frame: Frame, { sizes }: StageLayout, prepareBox: PrepareBox): void {
+    const { buildContext, buildViewModel } = this.#leaderless;
     const context = buildContext(frame);
-    for (const replica of frame.replicas) {
-      const { replicaId, leaderless } = replica;
-      if (leaderless === undefined) continue;
-      const uiState = uiStateOf(replicaId);
+    this.#peers.each((figure, { replicaId }) => {
+      const replica = frame.replicas.find((candidate) => candidate.replicaId === replicaId);
+      if (replica?.leaderless === undefined) return;
+      const uiState = prepareBox(replica, figure.slots);
       const markedId = uiState.isSlowMotion ? context.newest?.id : undefined;
-      this.#peers.get(replicaId)?.draw(buildViewModel(replica, leaderless, context), markedId, uiState);
-    }
+      figure.draw(buildViewModel(replica, replica.leaderless, context), markedId, sizes, uiState);
+    });
   }
 
-  #drawFollowers(frame: Frame, uiStateOf: UiStateOf): void {
-    const cluster = buildClusterContext(frame);
+  #drawFollowers(frame: Frame, layout: StageLayout, prepareBox: PrepareBox): void {
+    const cluster = buildClusterContext(frame, this.#lazy?.describeWriteWait(frame, layout));
     const { stripIndices: indices, replicas, virtualNow } = frame;
     const terms = indices.map((_, index) => Math.max(...replicas.map(({ logCells }) => logCells[index]?.term ?? 0)));
-    for (const replica of replicas) {
-      const { commitIndex, lastApplied } = replica.status;
-      const { logCells: cells, lastLogIndex, doomedCount } = replica;
-      const strip = { cells, indices, commitIndex, lastApplied, lastLogIndex, doomedCount, terms, hues: cluster.hues };
+    this.#followers.each((figure, { replicaId }) => {
+      const replica = replicas.find((candidate) => candidate.replicaId === replicaId);
+      if (replica === undefined) return;
+      const { logCells: cells, lastLogIndex, doomedCount, status } = replica;
       const model = buildReplicaViewModel(replica, cluster, virtualNow);
-      this.#followers.get(replica.replicaId)?.draw(model, strip, uiStateOf(replica.replicaId));
-    }
+      const { commitIndex, lastApplied } = status;
+      const { isLossPending } = model;
+      const strip = {
+        cells,
+        indices,
+        commitIndex,
+        lastApplied,
+        lastLogIndex,
+        doomedCount,
+        isLossPending,
+        terms,
+        hues: cluster.hues,
+      };
+      figure.draw(model, strip, layout.sizes, prepareBox(replica, figure.slots));
+    });
   }
 }

@@ -1,18 +1,17 @@
 /**
- * Derives what the stage shows for a replica of a leader-based cluster: role, lag, card content and accessible name.
+ * Derives what the stage shows for a replica of a leader-based cluster: role, backlog, losses and accessible name.
  */
 
 import { plural } from "../../../../base/formatText.ts";
-import { formatDuration } from "../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import { micros, seconds } from "../../../../base/units.ts";
+import { micros, seconds, ZERO } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/replication/logGapText.ts";
 import { formatCount, formatNames } from "../../../store/format.ts";
 import { countLossFigures, type LossFigures } from "../../../store/writes/lostWrites.ts";
-import { LONG_LAG } from "./backlogText.ts";
+import { describeLag, type LagView, LONG_LAG } from "./backlogFigures.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {
   describeNonVoter,
@@ -23,28 +22,25 @@ import {
 } from "./membershipIndicators.ts";
 import { stageHues, type TermHues } from "./termHues.ts";
 
-/** The outline that shows the role of a replica. */
-type GlyphShape = "leader" | "follower" | "candidate" | "dead";
-
-/** The content of the third row of a card. */
-type ReplicaNote =
-  | { readonly kind: "plain"; readonly text: string }
-  | { readonly kind: "doomed"; readonly text: string }
-  | { readonly kind: "snapshot"; readonly text: string; readonly fraction: number };
+type ReplicaShape = "leader" | "follower" | "candidate" | "dead";
 
 export interface ReplicaViewModel {
   readonly name: string;
-  readonly shape: GlyphShape;
+  readonly shape: ReplicaShape;
   readonly term: number;
   /** The colour number of the term. */
   readonly hue: number;
   readonly roleText: string;
   /** The share of the replica's election timeout that is left, from 0 to 1; undefined when there is no countdown. */
   readonly countdown: number | undefined;
-  readonly note: ReplicaNote;
-  /** Acknowledged writes in this replica's log that will be rolled back. The drawn log may show fewer. */
-  readonly doomedCount: number;
-  /** The text about these writes under the log; empty without any. */
+  /** What protocol marks add. Its parts are joined by " · ". */
+  readonly note: string;
+  readonly vectorCount: number;
+  /** Undefined without a controller. */
+  readonly isInSync: boolean | undefined;
+  /** How long this leader's writes wait for another region; empty if they do not. */
+  readonly writeWait: string;
+  /** Counts the acknowledged writes in this replica's log that will be rolled back; empty without any. */
   readonly lossText: string;
   readonly isLossPending: boolean;
   readonly votes: { readonly held: number; readonly needed: number } | undefined;
@@ -55,10 +51,8 @@ export interface ReplicaViewModel {
   readonly queueDepth: number;
   /** True when the entries that the replica lacks would have to come from a dead leader. */
   readonly waitsForDeadLeader: boolean;
-  /** The lag as text; empty when the replica is up to date. */
-  readonly lag: string;
-  /** The formatted lag if it is long or the replica is down. Otherwise empty. */
-  readonly lagText: string;
+  /** Undefined for a replica that has no vote, or that only waits for a leader. */
+  readonly lag: LagView | undefined;
   /** Shown instead of the lag while there is no leader and the replica's log is complete. Otherwise empty. */
   readonly unappliedText: string;
   readonly faults: readonly MachineFault[];
@@ -70,6 +64,7 @@ interface ClusterContext {
   readonly highestTerm: number;
   /** Name of the current leader; undefined when there is no leader. */
   readonly leader: string | undefined;
+  readonly writeWait: string;
   /** In microseconds; 0 without a leader. */
   readonly leaderLag: number;
   readonly losses: Omit<LossFigures, "omittedLate">;
@@ -110,11 +105,12 @@ function withNewestLog({ replicas }: Frame): readonly ReplicaFrame[] {
   return replicas.filter((replica) => !replicas.some((otherReplica) => isNewer(otherReplica, replica)));
 }
 
-export function buildClusterContext(frame: Frame): ClusterContext {
+export function buildClusterContext(frame: Frame, writeWait = ""): ClusterContext {
   const leaders = leadersIn(frame);
   return {
     highestTerm: leaders[0]?.status.currentTerm ?? 0,
     leader: leaders[0] && displayName(leaders[0].replicaId),
+    writeWait,
     leaderLag: leaders[0]?.lag ?? 0,
     losses: countLossFigures(frame),
     progress: leaders.flatMap(({ status }) => status.progress),
@@ -147,7 +143,7 @@ export function buildReplicaViewModel(
     isComplete && replica.alive && replica.lagEntries > 0 ? `${formatCount(replica.lagEntries)} not applied` : "";
   // Entries from before a replica joined do not count as lag.
   const mayLag = !isComplete && nonVoter === undefined;
-  const isBehind = replica.alive && mayLag && replica.lag >= (shape === "leader" ? MIN_LEADER_LAG : MIN_LAG);
+  const isBehind = replica.lag >= (shape === "leader" ? MIN_LEADER_LAG : MIN_LAG);
   // While nothing commits, the replicas that have every entry lag just as much as their leader.
   const trailsLeader = replica.queueDepth > 0 || replica.lag > cluster.leaderLag;
   // After a membership change, pre-votes are counted too: they show why no leader can be elected.
@@ -171,7 +167,9 @@ export function buildReplicaViewModel(
         ? undefined
         : electionTimeoutRemaining(replica, virtualNow),
     note: noteOf(replica, cluster),
-    doomedCount: replica.doomedCount,
+    vectorCount: status.vectorCount,
+    isInSync: cluster.frame.controller?.assignment.inSync.includes(replica.replicaId),
+    writeWait: status.currentTerm === cluster.highestTerm ? cluster.writeWait : "",
     isLossPending: replica.doomedCount > 0 && cluster.losses.atRisk > 0,
     lossText: describeLoss(replica, cluster),
     votes,
@@ -179,16 +177,14 @@ export function buildReplicaViewModel(
     nonVoter,
     queueDepth: isComplete ? 0 : replica.queueDepth,
     waitsForDeadLeader: cluster.leader === undefined,
-    lag: isBehind ? formatDuration(replica.lag) : "",
+    lag: mayLag ? describeLag(isBehind ? replica.lag : ZERO, trailsLeader && replica.lag >= LONG_LAG) : undefined,
     unappliedText,
-    lagText:
-      mayLag && trailsLeader && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG) ? formatDuration(replica.lag) : "",
     faults: listMachineFaults(replica),
   };
   return { ...model, accessibleName: accessibleName(model, replica, cluster) };
 }
 
-export function shapeOfRole({ alive, status }: Pick<ReplicaFrame, "alive" | "status">): GlyphShape {
+export function shapeOfRole({ alive, status }: Pick<ReplicaFrame, "alive" | "status">): ReplicaShape {
   if (!alive) return "dead";
   if (status.role === "preCandidate") return "candidate";
   if (status.role === "peer") return "follower";
@@ -220,45 +216,39 @@ export function electionTimeoutRemaining({ status }: Pick<ReplicaFrame, "status"
   return timeout <= 0 ? 0 : Math.max(0, Math.min(1, (status.electionDeadline - virtualNow) / timeout));
 }
 
-function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
-  const { status } = replica;
-  if (replica.doomedCount > 0) return { kind: "doomed", text: `${plural(replica.doomedCount, "write")} to roll back` };
-  if (!replica.alive) return { kind: "plain", text: `log on disk ends at ${formatCount(replica.lastLogIndex)}` };
+function noteOf(
+  { replicaId, alive, status, doomedCount, lastLogIndex }: ReplicaFrame,
+  cluster: ClusterContext,
+): string {
+  if (doomedCount > 0) return `${plural(doomedCount, "write")} to roll back`;
+  if (!alive) return `log on disk ends at ${formatCount(lastLogIndex)}`;
   const snapshot = cluster.progress.find(
-    ({ replicaId, state, snapshotTotal }) =>
-      replicaId === replica.replicaId && state === "snapshot" && snapshotTotal > 0,
+    (peer) => peer.replicaId === replicaId && peer.state === "snapshot" && peer.snapshotTotal > 0,
   );
-  if (snapshot !== undefined) {
-    const { snapshotSent: sentCount, snapshotTotal: total } = snapshot;
-    return {
-      kind: "snapshot",
-      text: `snapshot, ${formatCount(sentCount)} of ${formatCount(total)}`,
-      fraction: sentCount / total,
-    };
-  }
-  if (status.takeover) return { kind: "plain", text: "taking over, no writes yet" };
-  if (status.dropped) return { kind: "plain", text: `not waiting for ${plural(status.dropped.length, "follower")}` };
-  if (status.commitIndex < 0) return { kind: "plain", text: "waiting for a snapshot" };
-  return {
-    kind: "plain",
-    text: `commit ${formatCount(status.commitIndex)} · ${plural(status.vectorCount, "vector")}`,
-  };
+  if (snapshot) return `snapshot · ${formatCount(snapshot.snapshotSent)} of ${formatCount(snapshot.snapshotTotal)}`;
+  if (status.takeover) return "taking over · no writes yet";
+  if (status.dropped) return `not waiting for ${formatNames(status.dropped)}`;
+  if (status.commitIndex < 0) return "waiting for a snapshot";
+  const vote = status.role === "follower" && status.leaderId === undefined ? status.votedFor : undefined;
+  if (vote !== undefined && !cluster.frame.controller) return `voted for ${displayName(vote)}`;
+  return `commit ${formatCount(status.commitIndex)} · ${plural(status.vectorCount, "vector")}`;
 }
 
 function accessibleName(
   model: Omit<ReplicaViewModel, "accessibleName">,
   replica: ReplicaFrame,
-  { omittedText, frame: { controller } }: ClusterContext,
+  { omittedText }: ClusterContext,
 ): string {
   const { name, roleText, term, votes, lag, faults, nonVoter, voterTallies } = model;
   const parts = [`replica ${name}`, roleText, `term ${term}`];
-  if (controller)
-    parts.push(`${controller.assignment.inSync.includes(replica.replicaId) ? "in" : "outside"} the in-sync set`);
+  if (model.isInSync !== undefined) parts.push(`${model.isInSync ? "in" : "outside"} the in-sync set`);
   if (replica.alive && replica.status.dropped) parts.push(`not waiting for ${formatNames(replica.status.dropped)}`);
   if (replica.alive && replica.status.takeover) parts.push("taking over");
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
-  if (lag !== "") parts.push(`lag ${lag}`);
-  if (lag !== "" && model.lagText !== "" && model.queueDepth > 0) parts.push(`queue ${formatCount(model.queueDepth)}`);
+  if (lag?.duration && replica.alive) parts.push(`lag ${lag.text}`);
+  if (lag?.isLong && replica.alive && model.queueDepth > 0) parts.push(`queue ${formatCount(model.queueDepth)}`);
+  if (model.writeWait !== "" && model.shape === "leader")
+    parts.push(`writes wait ${model.writeWait} for another region`);
   parts.push(...faults.map(({ spokenText }) => spokenText));
   if (replica.doomedCount > 0) parts.push(`${plural(replica.doomedCount, "acknowledged write")} will be rolled back`);
   // The log of a newcomer ends before entry 0 until its snapshot has arrived.

@@ -3,23 +3,13 @@
  * messages reappear afterwards. The new layout applies at once; only CSS transforms are animated.
  */
 
-import { withExtraLatencies } from "../../../layout/network/latencySteps.ts";
-import { computeFullLayout } from "../../../layout/stage/fullLayout.ts";
-import { findProjectorGrowth } from "../../../layout/stage/projectorGrowth.ts";
-import { nonVotersKey, type StageInput } from "../../../layout/stage/stageInput.ts";
-import { createControllerFigure } from "./controllerFigure.ts";
-import { STAGE_INDEX_INDICATOR } from "./indexFigure.ts";
-import { createLeaderlessFigure } from "./leaderlessFigure.ts";
-import { buildLeaderlessContext, buildLeaderlessViewModel } from "./leaderlessViewModel.ts";
-import { createPartitionFigure } from "./partitionFigure.ts";
-import { createQuorumArcFigure } from "./quorumArcFigure.ts";
-import { createRegionFigure } from "./regionFigure.ts";
+import type { StageInput } from "../../../layout/stage/stageInput.ts";
 
 const MOVE_ANIMATION = { duration: 600, easing: "cubic-bezier(.3, 0, .1, 1)" };
 const FADE_ANIMATION = { duration: 1_200, easing: "ease-out" };
 
 /** Moves the replicas of a stage when its members change, or their distances. */
-class RingTransition {
+export class RingTransition {
   readonly #surface: HTMLElement;
   readonly #replicaLayer: HTMLElement;
   readonly #lines: readonly Element[];
@@ -37,12 +27,12 @@ class RingTransition {
   /** Call before applying the new layout. Nothing is animated unless `isAnimated` is set. */
   prepare(input: StageInput, isAnimated: boolean): void {
     const distanceKeys = input.distantReplicas?.map(({ replicaId, latencyStep }) => `${replicaId}:${latencyStep}`);
-    const members = `${input.ring} ${nonVotersKey(input)} ${input.dragged === undefined ? distanceKeys : "held"}`;
+    const members = `${input.ring} ${input.absentIds} ${input.dragged === undefined ? distanceKeys : "held"}`;
     const isChanged = members !== this.#members;
     this.#members = members;
     if (!isChanged) return;
     const replicas = [...this.#replicaLayer.querySelectorAll<HTMLElement>("[data-replica]")];
-    const presentIds = [...input.ring, ...(input.nonVoters ?? []).map(({ replicaId }) => replicaId)].map(String);
+    const presentIds = input.ring.filter((id) => !input.absentIds?.includes(id)).map(String);
     const focusedReplica = replicas.find((element) => element.matches(":focus"));
     // Keep the focus on the stage when the focused replica is removed.
     if (focusedReplica && !presentIds.includes(focusedReplica.dataset.replica ?? ""))
@@ -89,24 +79,3 @@ class RingTransition {
     return false;
   }
 }
-
-/**
- * Stage code for membership changes, distances, partitions, regions, indexes, the controller and leaderless clusters.
- * Loaded lazily, because the first frame does not need it.
- */
-export const LAZY_STAGE_FEATURES = {
-  computeFullLayout,
-  withDistances: withExtraLatencies,
-  findProjectorGrowth,
-  RingMovement: RingTransition,
-  createQuorumArcFigure,
-  createControllerFigure,
-  createPartitionFigure,
-  createRegionFigure,
-  indexIndicator: STAGE_INDEX_INDICATOR,
-  leaderless: {
-    createFigure: createLeaderlessFigure,
-    buildContext: buildLeaderlessContext,
-    buildViewModel: buildLeaderlessViewModel,
-  },
-};

@@ -6,7 +6,7 @@ import { appendHtml, appendSvg, setVisible, writeAttribute, writeAttributes } fr
 
 /** A small drawing beside a text, as SVG path data: what is filled, and what is hollow. */
 export interface InlineIcons {
-  readonly kind: "pips" | "votes" | "voters" | "replicas" | "envelope" | "cross" | "progress";
+  readonly kind: "votes" | "voters" | "replicas" | "envelope" | "fault";
   readonly width: number;
   readonly height: number;
   readonly filled: string;

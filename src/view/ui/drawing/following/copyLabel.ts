@@ -1,10 +1,10 @@
-/** The label on a replica's card that shows its version of the followed item. */
+/** The label in a replica's box that shows its version of the followed item. */
 import type { ItemVersion, ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
-import { type CopySpace, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
+import { SMALL_TEXT_SIZE, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { listCopyNotes, listShownVersions, MAX_DRAWN_SIBLINGS } from "../../../narration/following/copyText.ts";
 import { formatVersion } from "../../../narration/following/versionText.ts";
-import { appendHtml, appendSvg, writeBox, writeStyle } from "../figures/domUpdates.ts";
+import { appendHtml, appendSvg, writeStyle } from "../figures/domUpdates.ts";
 import { findProductImage } from "../productImages/findProductImage.ts";
 import { injectSpriteSheet } from "../productImages/spriteSheet.ts";
 
@@ -32,41 +32,38 @@ function appendGroup(parent: Element, state: string, version: ItemVersion | stri
 /** A label that is too large by more than this factor abbreviates "in its log". */
 const MAX_SHRINK = 1.08;
 
+/** Two versions stand above each other. In the lowest boxes, the second then covers the footer. */
+const MIN_LABEL_HEIGHT = 38;
+const TEXT_SIZES: Partial<Record<StageSizes["name"], number>> = { large: 20, medium: 17, small: 15 };
+
 /** Long values first lose their icons, and then shrink. Returns false if the text ends up too small. */
-function fitContent(
-  label: HTMLElement,
-  content: HTMLElement,
-  { width, height, textSize, isCompact }: CopySpace,
-): boolean {
+function fitContent(content: HTMLElement, { body, rows, name }: StageSizes): boolean {
+  const { width } = body;
+  const height = Math.max(MIN_LABEL_HEIGHT, body.height - rows.log - rows.index - rows.note);
+  const textSize = TEXT_SIZES[name] ?? SMALL_TEXT_SIZE;
+  writeStyle(content, "font-size", `${textSize}px`);
   // WebKit keeps the content within its maximum width, and lets the versions overflow it.
   const measureWidth = (): number => Math.max(content.offsetWidth, content.scrollWidth);
   const measureOverflow = (): number => Math.max(measureWidth() / width, content.offsetHeight / height);
   for (const icon of [...content.querySelectorAll(".copy-icon")].reverse()) if (measureOverflow() > 1) icon.remove();
   const loggedNote = content.querySelector("[data-state=logged] .copy-note");
-  if (isCompact && loggedNote && measureOverflow() > MAX_SHRINK) loggedNote.textContent = "log";
+  if (loggedNote && measureOverflow() > MAX_SHRINK) loggedNote.textContent = "log";
   for (let size = textSize - 1; size >= SMALL_TEXT_SIZE && measureOverflow() > 1; size -= 1)
-    writeStyle(label, "font-size", `${size}px`);
+    writeStyle(content, "font-size", `${size}px`);
   const overflow = measureOverflow();
   if (overflow > 1) writeStyle(content, "zoom", String(1 / overflow));
   return overflow <= 1;
 }
 
-/** The part of the reserved height that separates the label from the rest of the card. */
-const LABEL_GAP = 4;
-
-/** `stampParts` has the notation of each shown version. */
-export function appendCopyLabel(
-  card: Element,
+/** Replaces the content of `row`. `stampParts` has the notation of each shown version. */
+export function drawCopyLabel(
+  row: Element,
   copy: ReplicaCopy,
-  copySpace: CopySpace,
+  sizes: StageSizes,
   stampParts: readonly (readonly string[])[],
-): HTMLElement {
-  const space = { ...copySpace, height: copySpace.height - LABEL_GAP };
-  const label = appendHtml(card, "span", "copy-label", { "data-compact": space.isCompact ? "" : undefined });
-  writeBox(label, { width: space.width, height: space.height });
-  writeStyle(label, "font-size", `${space.textSize}px`);
-  const content = appendHtml(label, "span", "copy-content");
-  writeStyle(content, "max-width", `${space.width}px`);
+): void {
+  row.replaceChildren();
+  const content = appendHtml(row, "span", "copy-label");
   const notes = listCopyNotes(copy);
   const state = copy.isStale ? "stale" : copy.isStopped ? "stopped" : "applied";
   const [versions, emptyText] = [listShownVersions(copy).applied, copy.isStandIn ? "no hint" : "absent"];
@@ -82,9 +79,8 @@ export function appendCopyLabel(
   }
   for (const version of copy.logged.slice(-1)) appendGroup(content, "logged", version, [notes.logged]);
   const keptParts = copy.isStandIn ? 0 : 1;
-  if (fitContent(label, content, space) || stampParts.every(({ length }) => length <= keptParts)) return label;
+  if (fitContent(content, sizes) || stampParts.every(({ length }) => length <= keptParts)) return;
   // The caption and the inspector still give the whole stamp.
-  label.remove();
   const shortParts = stampParts.map((parts) => parts.slice(0, keptParts));
-  return appendCopyLabel(card, copy, copySpace, shortParts);
+  drawCopyLabel(row, copy, sizes, shortParts);
 }

@@ -20,9 +20,10 @@ export interface LabelledMessage {
 }
 
 export interface MessageLabel {
+  readonly element: Element;
   /** Returns the label's box, or undefined if the label is hidden for lack of space. */
   readonly move: (now: number, otherLabels: readonly Box[], isChosen: boolean) => Box | undefined;
-  readonly remove: () => void;
+  readonly removeParts: () => void;
 }
 
 function formatLine({ a, b }: Segment): string {
@@ -60,10 +61,9 @@ export function createMessageLabel(labels: Element, routes: Element, message: La
     writeAttribute(element, "data-selected", isChosen ? "" : undefined);
     return box;
   };
-  const remove = (): void => {
-    element.remove();
+  const removeParts = (): void => {
     route.remove();
     tether.remove();
   };
-  return { move, remove };
+  return { element, move, removeParts };
 }

@@ -1,16 +1,16 @@
 /** Labels the messages of the followed item and, while the run is paused, a few others. */
 import type { FollowedItem, ItemMessage, MessageRole } from "../../../../model/protocol/following/followedItem.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import { type Box, inflateBox } from "../../../layout/geometry.ts";
+import type { Box } from "../../../layout/geometry.ts";
 import { linkPathLength } from "../../../layout/network/linkPaths.ts";
 import { addObstacles } from "../../../layout/stage/freeSpace.ts";
-import { type ClientLayout, STATUS_ICON_OVERHANG, type StageLayout } from "../../../layout/stage/stageLayout.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { formatMessageLabel } from "../../../narration/following/versionText.ts";
 import { chooseLabelled, sortByInterest } from "../../../narration/inspection/messagePriority.ts";
 import { labelMessage } from "../../../narration/inspection/messageText.ts";
 import { messageHue } from "../figures/coordinatorHues.ts";
 import { appendHtml, appendSvg } from "../figures/domUpdates.ts";
-import { FigureSet } from "../figures/figureSet.ts";
+import { createKeyedJoin } from "../figures/keyedJoin.ts";
 import type { MessageLabelLayer } from "../figures/messageFigure.ts";
 import { stageHues } from "../figures/termHues.ts";
 import { createMessageLabel, type LabelledMessage, type MessageLabel } from "./messageLabel.ts";
@@ -18,9 +18,8 @@ import "./messageLabel.css";
 
 /** Further messages are dimmed, like the other traffic. */
 const MAX_LABELLED_MESSAGES = 24;
-const MIN_ROOMY_TEXT_SIZE = 15;
-/** A stage with narrower labels on its replicas has no room for the timestamps of messages. */
-const MIN_WIDTH_FOR_STAMPS = 150;
+/** Shorter links have room only for short labels without timestamps. */
+const MIN_LINK_FOR_LONG_LABELS = 90;
 /** A write goes to all replicas at once, so a larger cluster has room only for short labels without timestamps. */
 const MAX_REPLICAS_FOR_LONG_LABELS = 5;
 
@@ -37,16 +36,6 @@ function formatLabel(
     (isCompact && SHORT_LABELS[message.role]) ||
     formatMessageLabel(message, isLost || message.role !== "copy" ? undefined : item);
   return isLost ? `× ${text.replace("✓ ", "")}${isCompact ? "" : " dropped"}` : text;
-}
-
-function locateStatusIcon({ clientBox, align }: ClientLayout): Box {
-  const corner = {
-    x: align === "end" ? clientBox.x : clientBox.x + clientBox.width,
-    y: clientBox.y,
-    width: 0,
-    height: 0,
-  };
-  return inflateBox(corner, STATUS_ICON_OVERHANG / 2);
 }
 
 interface LabelChoice {
@@ -74,15 +63,10 @@ function listMessages(
   { isFollowing, traffic }: LabelChoice,
 ): readonly LabelledMessage[] {
   const { followedItem, flights, virtualNow, config } = frame;
-  const isCompact = layout.sizes.copySpace?.isCompact ?? true;
-  const textSize = Math.max(layout.sizes.textSize, isCompact ? 0 : MIN_ROOMY_TEXT_SIZE);
-  const obstacles = addObstacles({ ...layout.obstacles, partitionLines: [] }, [
-    ...overlays,
-    ...layout.clients.map(locateStatusIcon),
-  ]);
-  const isCrowded = config.cluster.replicaCount > MAX_REPLICAS_FOR_LONG_LABELS;
-  const showsStamps = !isCrowded && (layout.sizes.copySpace?.width ?? 0) >= MIN_WIDTH_FOR_STAMPS;
-  const stampedItem = showsStamps ? followedItem : undefined;
+  const { textSize, linkLength } = layout.sizes;
+  const obstacles = addObstacles(layout.obstacles, overlays);
+  const isCompact = config.cluster.replicaCount > MAX_REPLICAS_FOR_LONG_LABELS || linkLength < MIN_LINK_FOR_LONG_LABELS;
+  const stampedItem = isCompact ? undefined : followedItem;
   const ofItem = new Map(isFollowing ? followedItem?.messages.map((message) => [message.messageId, message]) : []);
   const messages = [...new Set([...ofItem.keys(), ...traffic.keys()])].flatMap((id): readonly LabelledMessage[] => {
     const flight = flights.find((candidate) => candidate.id === id);
@@ -92,7 +76,7 @@ function listMessages(
     const isLost = flight.lostAt !== undefined && flight.lostAt <= virtualNow;
     const hue = messageHue(flight, config.cluster, stageHues(frame));
     const message = ofItem.get(id);
-    const text = message ? formatLabel(message, stampedItem, isLost, isCompact || isCrowded) : (traffic.get(id) ?? "");
+    const text = message ? formatLabel(message, stampedItem, isLost, isCompact) : (traffic.get(id) ?? "");
     return [{ flight, path, text, hue, isLost, textSize, layout, obstacles }];
   });
   return messages
@@ -102,20 +86,19 @@ function listMessages(
 
 /** React places these badges after the layout, so they have to be measured. */
 function measureBadges(svg: Element, { size }: StageLayout): readonly Box[] {
-  return [...(svg.closest(".stage-plane")?.querySelectorAll(".answer-badge, .lesson-pin, .conflict-tag") ?? [])].map(
-    (badge) => {
-      const [stage, { x, y, width, height }] = [svg.getBoundingClientRect(), badge.getBoundingClientRect()];
-      const scale = size.width / Math.max(1, stage.width);
-      return { x: (x - stage.x) * scale, y: (y - stage.y) * scale, width: width * scale, height: height * scale };
-    },
-  );
+  return [...(svg.closest(".stage-plane")?.querySelectorAll(".lesson-pin, .conflict-tag") ?? [])].map((badge) => {
+    const [stage, { x, y, width, height }] = [svg.getBoundingClientRect(), badge.getBoundingClientRect()];
+    const scale = size.width / Math.max(1, stage.width);
+    return { x: (x - stage.x) * scale, y: (y - stage.y) * scale, width: width * scale, height: height * scale };
+  });
 }
 
 export function createMessageLabelLayer(svg: Element, nodes: Element, layout: StageLayout): MessageLabelLayer {
   const routes = appendSvg(svg, "g");
   // The headline and the inspector tell a screen reader about the messages.
   const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
-  const messages = new FigureSet<LabelledMessage, MessageLabel>(
+  const messages = createKeyedJoin<LabelledMessage, MessageLabel>(
+    labels,
     ({ flight: { summary: _, ...flight }, text, isLost, obstacles }) =>
       [Object.values(flight), text, isLost, obstacles.boxes.length].join(),
     (message) => createMessageLabel(labels, routes, message),
@@ -133,7 +116,7 @@ export function createMessageLabelLayer(svg: Element, nodes: Element, layout: St
     draw: (frame, linkLabels, isTooFast) => {
       const boxes = new Map<number, Box>();
       const labelled = isTooFast ? [] : listMessages(frame, layout, [...linkLabels, ...badges], choice);
-      messages.placeAll(labelled, (label, { flight }) => {
+      messages.update(labelled).each((label, { flight }) => {
         const box = label.move(frame.virtualNow, [...boxes.values()], outlinedIds.includes(flight.id));
         if (box !== undefined) boxes.set(flight.id, box);
       });

@@ -1,8 +1,8 @@
-/** A lesson's markers on the stage: a ring around the replica or client to watch, and labels after an answer. */
+/** A lesson's markers on the stage: a dotted outline around the replica or client to watch, and labels after an answer. */
 import { type Address, CONTROLLER } from "../../../../base/ids.ts";
 import { explainWrongGuess, explanationHolds } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
-import { type Box, centreOf, inflateBox, type Point } from "../../../layout/geometry.ts";
-import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
+import { type Box, inflateBox } from "../../../layout/geometry.ts";
+import { findTagPoint, type StageLayout } from "../../../layout/stage/stageLayout.ts";
 import {
   getCurrentScene,
   getSceneAnswer,
@@ -11,16 +11,13 @@ import {
   selectLessonProgress,
 } from "../../../store/lessons/lessonProgress.ts";
 import { isPreviewShown } from "../../../store/search/searchPanel.ts";
+import { toStageLength, toStagePosition } from "../../drawing/figures/stagePosition.ts";
 import { useViewState } from "../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
 import { useSearchPreview } from "../../shared/hooks/useSearchPreview.ts";
 import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
-import { getAnswerPins, getNumberPins, placePins } from "./replicaPins.ts";
+import { getAnswerPins, getNumberPins } from "./replicaPins.ts";
 import "./lesson.css";
-
-const toScaledPx = (length: number) => `calc(${length}px * var(--grow))`;
-
-const toCssPosition = ({ x, y }: Point) => ({ left: toScaledPx(x), top: toScaledPx(y) });
 
 /**
  * Returns the replica or client to highlight: the scene's subject or, after the reveal, the evidence for the answer.
@@ -41,44 +38,28 @@ export function useHighlightedMember(): Address | undefined {
   });
 }
 
-/** Outer radius of the ring in CSS pixels. With enough space, the ring is between the replica and its name. */
-export function getHighlightRadius({ outerRadius, cardGap }: StageLayout["sizes"]): number {
-  return outerRadius + Math.max(3, Math.min(6, cardGap));
+const HIGHLIGHT_GAP = 10;
+
+/** The outline around `member`, which stays on the stage; undefined if the member is not drawn. */
+function computeRingBox({ replicas, clients, controller }: StageLayout, member: Address | undefined): Box | undefined {
+  const figure =
+    replicas.find(({ replicaId }) => replicaId === member) ?? clients.find(({ clientId }) => clientId === member);
+  const box = member === CONTROLLER ? controller : figure?.box;
+  return box && inflateBox(box, Math.min(HIGHLIGHT_GAP, box.x, box.y));
 }
 
-const CLIENT_RING_GAP_PX = 8;
-
-/** Centre, width and height of the ring around `member` in CSS pixels; undefined if it is not on the stage. */
-function computeRingBox(
-  { replicas, clients, controller, sizes }: StageLayout,
-  member: Address | undefined,
-): (Box & { readonly borderRadius?: string }) | undefined {
-  const replica = replicas.find(({ replicaId }) => replicaId === member);
-  // Learners are drawn smaller than voters.
-  const size = 2 * getHighlightRadius(replica?.offRingSizes ?? sizes);
-  if (replica !== undefined) return { x: replica.x, y: replica.y, width: size, height: size };
-  if (member === CONTROLLER && controller !== undefined) {
-    // The ring uses the margin above the box.
-    const { width, height } = inflateBox(controller, controller.y);
-    return { ...centreOf(controller), width, height, borderRadius: toScaledPx(2 * controller.y) };
-  }
-  const clientBox = clients.find(({ clientId }) => clientId === member)?.clientBox;
-  if (clientBox === undefined) return undefined;
-  return {
-    ...centreOf(clientBox),
-    width: clientBox.width + 2 * CLIENT_RING_GAP_PX,
-    height: clientBox.height + 2 * CLIENT_RING_GAP_PX,
-  };
-}
-
-/** Shows each what-if value beside its replica. */
+/** Shows each what-if value on the lower edge of its replica. */
 function NumberPins({ layout }: { readonly layout: StageLayout }) {
   const parameters = useViewState(({ whatIf }) => whatIf?.question.numbers);
-  return placePins(layout, getNumberPins(parameters)).map(({ replica, box }) => (
-    <span key={replica} className="what-if-pin large" style={toCssPosition(centreOf(box))}>
-      <MemberWhatIfValues member={replica} />
-    </span>
-  ));
+  return getNumberPins(parameters).flatMap(({ replica }) =>
+    layout.replicas
+      .filter(({ replicaId }) => replicaId === replica)
+      .map(({ x, box }) => (
+        <span key={replica} className="what-if-pin large" style={toStagePosition({ x, y: box.y + box.height })}>
+          <MemberWhatIfValues member={replica} />
+        </span>
+      )),
+  );
 }
 
 /** The marks of a lesson on the stage. Screen readers skip them, because the text of the lesson says the same. */
@@ -97,26 +78,25 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
   const ring = isSharded || isPreview || hasBadge ? undefined : computeRingBox(layout, member);
   useRootAttribute("ringed", ring === undefined ? undefined : "");
   if (progress === undefined || isSharded) return null;
+  const pins = (isPreview ? [] : getAnswerPins(progress)).flatMap((pin) => {
+    const point = findTagPoint(layout, pin.replica);
+    return point ? { ...pin, point } : [];
+  });
   return (
     <div className="lesson-marks" aria-hidden="true">
       {ring === undefined ? null : (
         <span
           className="lesson-highlight"
           data-shows={progress.step === "answered" ? "" : undefined}
-          style={{
-            ...toCssPosition(ring),
-            width: toScaledPx(ring.width),
-            height: toScaledPx(ring.height),
-            borderRadius: ring.borderRadius,
-          }}
+          style={{ ...toStagePosition(ring), width: toStageLength(ring.width), height: toStageLength(ring.height) }}
         />
       )}
-      {placePins(layout, isPreview ? [] : getAnswerPins(progress)).map(({ replica, label, isCorrect, box }) => (
+      {pins.map(({ replica, label, isCorrect, point }) => (
         <span
           key={replica}
           className="lesson-pin inverts medium strong nowrap text-main box"
           data-right={isCorrect ? "" : undefined}
-          style={toCssPosition(centreOf(box))}
+          style={toStagePosition(point)}
         >
           {label}
         </span>

@@ -1,8 +1,5 @@
-/** The labels that a lesson pins beside replicas, and their places on the stage. */
+/** The labels that a lesson pins on replicas. */
 import type { Address } from "../../../../base/ids.ts";
-import type { Box } from "../../../layout/geometry.ts";
-import { findSpaceBeside } from "../../../layout/stage/replicaAnnotations.ts";
-import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { getSceneAnswer, getSceneQuestion, type LessonProgress } from "../../../store/lessons/lessonProgress.ts";
 
 /** A label on a replica, after a question was answered. */
@@ -30,19 +27,4 @@ export function getNumberPins(
   parameters: readonly { readonly look?: Address | undefined }[] = [],
 ): readonly { readonly replica: Address }[] {
   return [...new Set(parameters.flatMap(({ look }) => look ?? []))].map((replica) => ({ replica }));
-}
-
-/** The space reserved for a label, in stage units. */
-const PIN_SIZE = { width: 132, height: 30 };
-
-/** Positions labels beside their replicas, dropping any that do not fit. The answer list has the same information. */
-export function placePins<PinType extends Pick<Pin, "replica">>(layout: StageLayout, pins: readonly PinType[]) {
-  const placedBoxes: Box[] = [];
-  return pins.flatMap((pin) => {
-    const replicaLayout = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
-    const box = replicaLayout && findSpaceBeside(layout, replicaLayout, PIN_SIZE, placedBoxes);
-    if (box === undefined) return [];
-    placedBoxes.push(box);
-    return [{ ...pin, box }];
-  });
 }

@@ -9,12 +9,11 @@ import { withCurrentMembers } from "../../../store/membership/membershipView.ts"
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
 import { ClusterFigure, type StageUiState } from "../../drawing/figures/clusterFigure.ts";
 import { describeController } from "../../drawing/figures/controllerText.ts";
-import { LAZY_STAGE_FEATURES } from "../../drawing/figures/ringTransition.ts";
+import { LAZY_STAGE_FEATURES } from "../../drawing/figures/lazyStageFeatures.ts";
 
 /** A state without selection and focus, because a small stage has only one name for screen readers. */
 const NO_SELECTION: StageUiState = {
   selection: undefined,
-  hovered: undefined,
   message: undefined,
   scope: "plain",
   focusStops: { replica: 0, link: "", client: 0 },
@@ -26,7 +25,7 @@ const NO_SELECTION: StageUiState = {
 const FALLBACK_SIZE: StageSize = { width: 420, height: 300 };
 
 /**
- * Width in CSS pixels below which there is no space for clients and texts, as on a phone that shows all runs at once.
+ * Width in CSS pixels below which there is no space for clients, as on a phone that shows all runs at once.
  */
 const TINY_WIDTH_PX = 200;
 
@@ -64,7 +63,6 @@ export class SmallStage {
   readonly #container: HTMLElement;
   readonly #title: string;
   readonly #figure: ClusterFigure;
-  readonly #stage: HTMLElement;
   readonly #surface: CanvasSurface;
   /** Covers the empty stage until its first frame is drawn. */
   readonly #placeholder = document.createElement("p");
@@ -88,7 +86,6 @@ export class SmallStage {
     this.#placeholder.textContent = "Computing this run…";
     container.replaceChildren(stage, this.#placeholder);
     this.#figure = new ClusterFigure(surface, canvas, LAZY_STAGE_FEATURES);
-    this.#stage = stage;
     this.#surface = new CanvasSurface(stage, () => this.#draw(), { fallbackSize: FALLBACK_SIZE, maxPixelRatio: 2 });
   }
 
@@ -112,7 +109,6 @@ export class SmallStage {
     if (this.#frame === undefined) return;
     const { size, palette, resolution, reducesMotion } = this.#surface;
     const isTiny = size.width < TINY_WIDTH_PX;
-    this.#stage.toggleAttribute("data-tiny", isTiny);
     const view = { size, palette, resolution, reducesMotion, isTouch: false, realNow: performance.now() };
     this.#figure.draw(isTiny ? { ...this.#frame, clients: [] } : this.#frame, view, NO_SELECTION);
   }

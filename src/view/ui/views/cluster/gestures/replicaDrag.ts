@@ -1,6 +1,5 @@
 /**
- * Lets the user change a replica's latency by dragging it away from or towards the others. Escape cancels the drag. A
- * touch must start on the replica's disc, because anywhere else it scrolls the page.
+ * Lets the user change a replica's latency by dragging it away from or towards the others. Escape cancels the drag.
  */
 import { drag } from "d3";
 import { assertDefined } from "../../../../../base/assert.ts";
@@ -49,11 +48,8 @@ interface DragStart {
 
 function startDrag({ replicas, size }: StageLayout, element: Element, pointerStart: Point): DragStart | undefined {
   const replicaStart = replicas.find(({ replicaId }) => String(replicaId) === element.getAttribute("data-replica"));
-  const otherReplicas = replicas.filter(
-    (otherReplica) => otherReplica !== replicaStart && otherReplica.offRingSizes === undefined,
-  );
-  if (replicaStart === undefined || replicaStart.offRingSizes !== undefined || otherReplicas.length === 0)
-    return undefined;
+  const otherReplicas = replicas.filter((otherReplica) => otherReplica !== replicaStart);
+  if (replicaStart === undefined || otherReplicas.length === 0) return undefined;
   const stepLength = clampBetween(
     DRAG_STEP.minPx,
     DRAG_STEP.fraction * Math.min(size.width, size.height),
@@ -130,9 +126,8 @@ function pressedReplica({ target }: Event): Element | undefined {
   return (target instanceof Element && target.closest(".stage-replica")) || undefined;
 }
 
-/** True for a press that may begin to pull: with the main button on a replica, or with one finger on its disc. */
+/** True for a press that may begin to pull: on a replica, with the main button or with one finger. */
 function canStartDrag(event: MouseEvent | TouchEvent): boolean {
   if (pressedReplica(event) === undefined) return false;
-  if (!("touches" in event)) return isPlainPress(event);
-  return event.touches.length === 1 && event.target instanceof Element && event.target.closest(".stage-card") === null;
+  return "touches" in event ? event.touches.length === 1 : isPlainPress(event);
 }

@@ -1,16 +1,13 @@
-/** A replica in the shard grid: a half-size version of the stage's glyph, redrawn on every frame. */
+/** A replica in the shard grid, redrawn in every key frame. */
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from "react";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { GLYPH_RADIUS_RATIO } from "../../../../layout/shards/shardRow.ts";
-import { computeGlyphSizes } from "../../../../layout/stage/stageSizes.ts";
-import { createReplicaGlyph } from "../../../drawing/figures/replicaGlyph.ts";
 import { electionTimeoutRemaining, shapeOfRole } from "../../../drawing/figures/replicaViewModel.ts";
 import type { TermHues } from "../../../drawing/figures/termHues.ts";
 import { useServices } from "../../../shared/hooks/appContext.ts";
+import { createReplicaDisc, DISC_OUTER_RADIUS } from "./replicaDisc.ts";
 
-/** Sizes for a disc with a radius of 20 units. The style sheet sets the size of its field. */
-const GLYPH_SIZES = { ...computeGlyphSizes(0.5), detail: "plain" } as const;
-const VIEW_BOX_SIDE = GLYPH_SIZES.outerRadius / GLYPH_RADIUS_RATIO;
+const VIEW_BOX_SIDE = DISC_OUTER_RADIUS / GLYPH_RADIUS_RATIO;
 
 interface ShardReplicaGlyphProps {
   readonly shard: number;
@@ -31,8 +28,7 @@ export function ShardReplicaGlyph({ shard, slot, hues, isQueried, slideColumns }
   useEffect(() => {
     const { current: element } = field;
     if (element === null) return undefined;
-    const figure = createReplicaGlyph(element);
-    figure.resize(GLYPH_SIZES);
+    const drawDisc = createReplicaDisc(element);
     const draw = ({ sharded, virtualNow }: Frame, isKeyFrame: boolean) => {
       const replica = sharded?.shards[shard]?.replicas[slot];
       if (replica === undefined || !isKeyFrame) return;
@@ -40,15 +36,12 @@ export function ShardReplicaGlyph({ shard, slot, hues, isQueried, slideColumns }
       const isPeer = status.role === "peer";
       const shape = shapeOfRole(replica);
       const isWaiting = alive && !isPeer && shape !== "leader" && sharded?.shards[shard]?.controller === undefined;
-      const name = String(isPeer ? status.vectorCount : status.currentTerm);
-      figure.draw({
+      drawDisc({
         shape,
-        term: status.currentTerm,
-        hue: getHue(status.currentTerm),
-        name,
+        hue: isPeer ? "settled" : getHue(status.currentTerm),
+        label: String(isPeer ? status.vectorCount : status.currentTerm),
         countdown: isWaiting ? electionTimeoutRemaining(replica, virtualNow) : undefined,
       });
-      if (isPeer) figure.element.dataset.hue = "settled";
     };
     const stop = frames.subscribe(draw);
     return () => {
@@ -65,7 +58,7 @@ export function ShardReplicaGlyph({ shard, slot, hues, isQueried, slideColumns }
       aria-hidden="true"
     >
       <g ref={field} />
-      {isQueried ? <path d={`M-10 ${GLYPH_SIZES.outerRadius + 5}H10`} stroke="var(--ink)" strokeWidth={2.5} /> : null}
+      {isQueried ? <path d={`M-10 ${DISC_OUTER_RADIUS + 5}H10`} stroke="var(--ink)" strokeWidth={2.5} /> : null}
     </svg>
   );
 }

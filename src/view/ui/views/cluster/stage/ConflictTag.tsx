@@ -1,14 +1,23 @@
 /** Marks a write conflict on the stage. */
+
+import { placeTag } from "../../../../layout/faults/tagPlacement.ts";
+import { interpolatePoint } from "../../../../layout/geometry.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { findRecentConflict, formatConflictLabel } from "../../../../narration/leaderless/conflictText.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
+import { toStagePosition } from "../../../drawing/figures/stagePosition.ts";
 import { VersionIcon } from "../../../drawing/productImages/VersionIcon.tsx";
 import { actionById } from "../../../shared/actions/actions.ts";
 import { performAction } from "../../../shared/actions/performAction.ts";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
-import { CONFLICT_TAG_SIZES, placeConflictTag } from "./conflictTagPlacement.ts";
-import { computeTagStyle } from "./tagStyle.ts";
 import "./conflictTag.css";
+
+/** The largest comes first. */
+const CONFLICT_TAG_SIZES = {
+  sentence: { width: 204, height: 34 },
+  word: { width: 116, height: 30 },
+  icon: { width: 64, height: 28 },
+};
 
 /**
  * A tag between two replicas that accepted conflicting writes during a partition. Clicking it opens the conflict view.
@@ -17,7 +26,10 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
   const services = useServices();
   const conflict = useViewState(findRecentConflict);
   const cluster = useViewState(({ config }) => config?.cluster);
-  const box = placeConflictTag(layout, conflict);
+  const [a, b] =
+    conflict?.texts.map(({ writer }) => layout.replicas.find(({ replicaId }) => replicaId === writer)) ?? [];
+  const halves = a && b ? [a, b].map((end) => [interpolatePoint(a, b, 0.5), end]) : [];
+  const box = placeTag(halves, layout.obstacles, Object.values(CONFLICT_TAG_SIZES));
   if (conflict === undefined || cluster === undefined || box === undefined) return null;
   const [first, rest] = formatConflictLabel(conflict);
   const hasSentence = box.width >= CONFLICT_TAG_SIZES.sentence.width;
@@ -26,7 +38,7 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
     <button
       type="button"
       className="stage-tag conflict-tag box small strong text-main tabular-nums"
-      style={computeTagStyle(box)}
+      style={{ ...toStagePosition(box), width: box.width, height: box.height }}
       onClick={() => void performAction(actionById("view-conflicts"), services)}
     >
       <VersionIcon

@@ -5,6 +5,7 @@ import {
   createContext,
   type ReactNode,
   type RefObject,
+  type SVGProps,
   useContext,
   useEffect,
   useLayoutEffect,
@@ -64,8 +65,7 @@ function leaderlessIcon(mark: LeaderlessMark, hue: number): ReactNode {
       </g>
     );
   }
-  if (mark === "differing")
-    return <path className="stage-range" data-differs="" d="M-8 0A16 16 0 0 1 8 0L5 8A9 9 0 0 0-5 8Z" />;
+  if (mark === "differing") return <path className="stage-range" data-differs="" d="M-8-3H8V4H-8Z" />;
   return (
     <>
       <path className="stage-item-body" d={ENVELOPE_BODY} />
@@ -90,7 +90,17 @@ function explainMember(role: MemberRole) {
   };
 }
 
-const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
+/** A replica's box in miniature. `outline` describes its border. */
+function miniatureBox(outline: SVGProps<SVGPathElement> & { readonly "data-paint"?: string }): ReactNode {
+  return (
+    <>
+      <path data-paint="solid" d="M-9-7H9V-2H-9Z" />
+      <path d="M-9.5-8H9.5V9H-9.5Z" {...outline} />
+    </>
+  );
+}
+
+const DASHED_BOX = <path className="faint" d="M-9.5-8H9.5V9H-9.5Z" strokeWidth={2} strokeDasharray="3 3" />;
 const BAR_PATH = "M-10-4h20v8h-20Z";
 function crossedCell(tone: "stage-at-risk" | "lost"): ReactNode {
   return (
@@ -101,31 +111,23 @@ function crossedCell(tone: "stage-at-risk" | "lost"): ReactNode {
   );
 }
 
-const BOX_PATH = "M-4.5-4.5h9v9h-9Z";
+const PILE_PATH = "M-6-7H6V-4H-6ZM-6-1H6V2H-6ZM-6 5H6V8H-6Z";
 
 /** Labels and icons for leader-based clusters. */
 const MARKS: Readonly<
   Record<Exclude<LegendMark, LeaderlessMark>, { readonly name: string; readonly symbol: ReactNode }>
 > = {
-  leader: {
-    name: "leader",
-    symbol: (
-      <>
-        <circle r={9.5} strokeWidth={3} className="text-main" />
-        <circle r={5} data-paint="solid" />
-      </>
-    ),
-  },
-  candidate: { name: "candidate", symbol: <path data-paint="solid" d="M0-10L10 0L0 10L-10 0Z" /> },
-  learner: { name: "learner (no vote)", symbol: DASHED_RING },
-  joining: { name: "learner", symbol: DASHED_RING },
+  leader: { name: "leader", symbol: miniatureBox({ className: "text-main", strokeWidth: 3 }) },
+  candidate: { name: "candidate", symbol: miniatureBox({ "data-paint": "line", strokeDasharray: "4 2" }) },
+  learner: { name: "learner (no vote)", symbol: DASHED_BOX },
+  joining: { name: "learner", symbol: DASHED_BOX },
   leading: explainMember("leading"),
   successor: explainMember("successor"),
   voting: explainMember("voting"),
   away: explainMember("away"),
   inSync: {
     name: "in-sync set",
-    symbol: <rect className="stage-in-sync" x={-10} y={-7} width={20} height={14} rx={6} />,
+    symbol: <rect className="stage-index-mark" x={-10} y={-6} width={20} height={12} />,
   },
   committed: { name: "committed", symbol: logCell("committed") },
   appended: { name: "uncommitted", symbol: logCell("appended") },
@@ -134,8 +136,8 @@ const MARKS: Readonly<
   lacking: { name: "missing", symbol: logCell("elsewhere") },
   commit: { name: "commit index", symbol: <path strokeWidth={4} d="M0-11V11" /> },
   applied: { name: "applied", symbol: <path className="filled" d="M0-5l6 9h-12Z" /> },
-  waiting: { name: "queued", symbol: <path className="filled muted" d={BOX_PATH} /> },
-  owed: { name: "waiting for a leader", symbol: <path className="muted" d={BOX_PATH} /> },
+  waiting: { name: "queued", symbol: <path className="filled muted" d={PILE_PATH} /> },
+  owed: { name: "waiting for a leader", symbol: <path className="muted" d={PILE_PATH} /> },
   dropped: { name: "dropped", symbol: <path strokeWidth={2} d={burstPath(0.5)} /> },
   atRisk: { name: "acknowledged, at risk", symbol: crossedCell("stage-at-risk") },
   doomed: { name: "acknowledged, but lost", symbol: crossedCell("lost") },

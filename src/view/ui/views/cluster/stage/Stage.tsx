@@ -72,7 +72,7 @@ export function Stage() {
     target?.element.setAttribute("aria-expanded", String(isOpen));
     return () => target?.element.setAttribute("aria-expanded", "false");
   }, [target, isOpen]);
-  const { refs, layout, tooQuick, getLinkLabels } = useStageFigure(openMenu);
+  const { refs, layout, tooQuick } = useStageFigure(openMenu);
   return (
     <>
       <section className="stage" aria-label="Stage" ref={refs.viewport}>
@@ -86,11 +86,11 @@ export function Stage() {
               aria-label={`Cluster of ${plural(replicaCount, "replica")}`}
             />
             <canvas className="stage-flights" ref={refs.canvas} />
-            {layout?.announcedReplicas?.length ? <ReplicaOutlines layout={layout} /> : null}
+            {layout?.announcedReplicas.length ? <ReplicaOutlines layout={layout} /> : null}
             <PartitionTag layout={layout} />
-            {hasConflict && layout !== undefined && !layout.sizes.copySpace ? <ConflictTag layout={layout} /> : null}
+            {hasConflict && layout !== undefined && !layout.sizes.isFollowing ? <ConflictTag layout={layout} /> : null}
             {isLesson && layout !== undefined ? <LessonPins layout={layout} /> : null}
-            {isWatched && layout !== undefined ? <AnswerBadge layout={layout} getLinkLabels={getLinkLabels} /> : null}
+            {isWatched && layout !== undefined ? <AnswerBadge layout={layout} /> : null}
           </div>
         </div>
         {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}

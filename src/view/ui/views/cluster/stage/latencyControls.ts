@@ -61,7 +61,7 @@ export function latencyMenuEntries(replicaId: ReplicaId, state: ViewState, frame
   ];
 }
 
-/** From the glyph's edge to the label's centre, in stage units. */
+/** From the box's edge to the label's centre, in stage units. */
 const LABEL_OFFSET = 24;
 
 /** Enables dragging replicas. Returns a function that gives the drag state to draw with a frame. */
@@ -79,8 +79,8 @@ export function attachLatencyDrag(services: AppServices, stage: DragStage, redra
     surface.toggleAttribute("data-pulling", dragged !== undefined);
     setVisible(label.element, dragged !== undefined);
     if (next === undefined || dragged === undefined || currentLayout === undefined || frame === undefined) return;
-    // Put the label above the glyph, where a finger does not cover it.
-    const offset = currentLayout.sizes.outerRadius + LABEL_OFFSET;
+    // Put the label above the box, where a finger does not cover it.
+    const offset = currentLayout.sizes.height / 2 + LABEL_OFFSET;
     const point = {
       x: dragged.x,
       y: dragged.y - offset > LABEL_OFFSET ? dragged.y - offset : dragged.y + offset,
@@ -91,6 +91,7 @@ export function attachLatencyDrag(services: AppServices, stage: DragStage, redra
   attachReplicaDrag(stage, {
     onDragStart: (replicaId) => {
       const state = store.getState();
+      if (!filterVoters(state.replicas).some((voter) => voter.replicaId === replicaId)) return undefined;
       const reason = immovableReason(state) ?? (isAwaitingGuess(state) ? getLessonPauseReason(state) : undefined);
       if (reason !== undefined) state.notify(reason);
       return reason === undefined && frames.latest !== undefined

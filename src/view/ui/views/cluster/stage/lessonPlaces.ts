@@ -1,10 +1,19 @@
-/** Reads from a lesson's script which replicas need a place on the stage. */
+/** Reads from a lesson's script what needs a place on the stage: replicas that will join, and the logs. */
 import { nameOf, replicaIds } from "../../../../../base/ids.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import type { ReservedPlaces } from "../../../../layout/stage/stageInput.ts";
+import type { ReservedPlaces } from "../../../../layout/membership/reservedPlaces.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";
+
+/** The words by which a lesson's text points at a log. */
+const LOG_WORDS = /\b(logs?|entry|entries)\b/i;
+
+/** True for the whole lesson, so that the boxes keep their rows from scene to scene. */
+export function isLessonAboutLogs(state: Pick<ViewState, "scenario" | "lessonProgress">): boolean {
+  const scenes = selectLessonProgress(state)?.lesson.scenes ?? [];
+  return scenes.some(({ picture, say, ask }) => picture === undefined && LOG_WORDS.test(`${say} ${ask?.words}`));
+}
 
 /** Returns undefined outside a lesson, and in a lesson that neither adds nor removes replicas. */
 export function reserveLessonPlaces(

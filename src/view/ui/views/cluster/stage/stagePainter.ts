@@ -6,7 +6,7 @@ import type { FrameSource } from "../../../../store/frameSource.ts";
 import { CanvasSurface, MAX_PIXEL_RATIO } from "../../../drawing/figures/canvasSurface.ts";
 import { ClusterFigure, type StageUiState } from "../../../drawing/figures/clusterFigure.ts";
 import { writeStyle } from "../../../drawing/figures/domUpdates.ts";
-import type { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
+import type { LazyStageFeatures } from "../../../drawing/figures/lazyStageFeatures.ts";
 
 export interface StageElements {
   readonly viewport: HTMLElement;
@@ -22,7 +22,7 @@ interface PainterOptions {
   /** Returns the selected and highlighted elements. It is called for each frame. */
   readonly getUiState: (frame: Frame) => StageUiState;
   /** Omitted while the app is loading, because the first frames have no partitions or membership changes. */
-  readonly lazyFeatures?: typeof LAZY_STAGE_FEATURES;
+  readonly lazyFeatures?: LazyStageFeatures;
   readonly onLayout?: (layout: StageLayout) => void;
 }
 

@@ -17,15 +17,12 @@ import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessons
 import { hidesVerdict } from "../../../../store/lessons/lessonText.ts";
 import { selectWithheld } from "../../../../store/search/indexState.ts";
 import type { Selection } from "../../../../store/selection/selectionState.ts";
-import {
-  type ClusterFigure,
-  resolveTabStops,
-  type StageUiState,
-  type TabStops,
-} from "../../../drawing/figures/clusterFigure.ts";
+import { countLossFigures, selectLossFigures } from "../../../../store/writes/lostWrites.ts";
+import type { ClusterFigure, StageUiState } from "../../../drawing/figures/clusterFigure.ts";
 import type { FollowingFeature } from "../../../drawing/figures/followingFeature.ts";
+import { LAZY_STAGE_FEATURES } from "../../../drawing/figures/lazyStageFeatures.ts";
 import { createPartitionPreview } from "../../../drawing/figures/partitionPreview.ts";
-import { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
+import { resolveTabStops, type TabStops } from "../../../drawing/figures/tabStops.ts";
 import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
 import { retryWithBackoff } from "../../../shared/browser/retry.ts";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
@@ -34,7 +31,7 @@ import { attachFigureInput, type FigureTarget } from "../gestures/figureInput.ts
 import { attachPartitionDrag } from "../gestures/partitionDrag.ts";
 import { replayEarlyDrag } from "../gestures/replayEarlyDrag.ts";
 import { attachLatencyDrag } from "./latencyControls.ts";
-import { reserveLessonPlaces } from "./lessonPlaces.ts";
+import { isLessonAboutLogs, reserveLessonPlaces } from "./lessonPlaces.ts";
 import { offerPressToLesson } from "./lessonPress.ts";
 import { type StageElements, StagePainter } from "./stagePainter.ts";
 
@@ -43,7 +40,6 @@ const MESSAGE_HIT_RADIUS_PX = { mouse: 16, touch: 22 };
 
 /** State that must trigger a redraw even while paused. */
 const OBSERVED_STATE_KEYS = [
-  "hoveredReplica",
   "hoveredMessage",
   "selection",
   "showsProtocolMarks",
@@ -86,8 +82,7 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
   }, [services, onOpen]);
   useEffect(() => controllerRef.current?.showPreset(preset));
   const tooQuick = useCallback(() => controllerRef.current?.figure.isTooFast ?? false, []);
-  const getLinkLabels = useCallback(() => controllerRef.current?.figure.linkLabels, []);
-  return { refs: { viewport, container, surface, canvas }, layout, tooQuick, getLinkLabels };
+  return { refs: { viewport, container, surface, canvas }, layout, tooQuick };
 }
 
 class StageController {
@@ -257,7 +252,7 @@ class StageController {
 
   #interestIn(frame: Frame): StageUiState {
     const state = this.#services.store.getState();
-    const { selection, hoveredReplica: hovered, hoveredMessage: message, showsProtocolMarks } = state;
+    const { selection, hoveredMessage: message, showsProtocolMarks } = state;
     this.#stops = resolveTabStops(frame, this.#stops);
     const progress = selectLessonProgress(state);
     const story = selectStory(state);
@@ -273,7 +268,6 @@ class StageController {
       inspected,
       labelsTraffic,
       createLabelLayer: hasLabels ? this.#request(labelModule)?.createMessageLabelLayer : undefined,
-      hovered,
       message,
       focusStops: this.#stops,
       linksToSever: this.#threatened,
@@ -287,7 +281,11 @@ class StageController {
       readsLogs: !showsProtocolMarks && progress === undefined && story?.showsLogTerms === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       plannedGroups: state.plannedGroups,
-      trace: isRevealed ? story?.stageMarks : undefined,
+      isAboutLogs: isLessonAboutLogs(state),
+      vectors: undefined,
+      hidesLosses: !isRevealed,
+      lostCount: Math.max(0, countLossFigures(frame).lost - selectLossFigures(state).omittedLate),
+      lossHolder: story?.lossHolder,
     };
   }
 }

@@ -1,0 +1,181 @@
+/**
+ * The box of a replica of any kind. From top to bottom it has a header, a timer, the vectors with notes over them, the
+ * rows that `stageSizes.ts` allots, and a footer. The queue is at its right edge.
+ */
+
+import { formatCount, plural } from "../../../../base/formatText.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { ReplicaLayout } from "../../../layout/stage/clientSlots.ts";
+import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
+import { createLagBar, createQueuePile, type LagView, type QueueView } from "./backlogFigures.ts";
+import {
+  appendHtml,
+  appendSvg,
+  MENU_BUTTON_ATTRIBUTES,
+  setVisible,
+  writeAttribute,
+  writeAttributes,
+  writeBox,
+  writeStyle,
+  writeText,
+} from "./domUpdates.ts";
+import { FAULT_ICONS, type MachineFault } from "./machineFaults.ts";
+import type { NonVoterStatus } from "./membershipIndicators.ts";
+import { createTextLine, type TextSpan } from "./textLine.ts";
+
+/** Each list of spans has its most important words first, because words that do not fit are dropped. */
+export interface BoxContent {
+  readonly name: string;
+  readonly look: "leader" | "follower" | "candidate" | "dead" | "peer" | "standIn";
+  readonly hue: number | "settled";
+  readonly role: string;
+  /** Undefined in a leaderless cluster. */
+  readonly term: number | undefined;
+  /** The share of the strip below the header that is filled, and whether an election is near. */
+  readonly timer: { readonly share: number; readonly isUrgent: boolean } | undefined;
+  /** Problems, which lie over the vectors. */
+  readonly notes: readonly TextSpan[];
+  /** The line that protocol marks add above the footer. */
+  readonly details: readonly TextSpan[];
+  readonly footer: readonly TextSpan[];
+  readonly lag: LagView | undefined;
+  readonly queue: QueueView | undefined;
+  readonly faults: readonly MachineFault[];
+  readonly nonVoter: NonVoterStatus | undefined;
+  readonly accessibleName: string;
+}
+
+/** Selection, focus and time, which influence how a replica is drawn. */
+export interface ReplicaUiState {
+  readonly isSelected: boolean;
+  readonly isFocusStop: boolean;
+  /** The cluster's lost writes. Zero while a lesson asks about them. */
+  readonly lostCount: number;
+  /** True if the narration says that only this replica had the lost writes. */
+  readonly hadLostWrites: boolean;
+  /** What the vectors, the index and the followed item add to the accessible name. */
+  readonly extraTexts: readonly (string | undefined)[];
+  readonly isAnimated: boolean;
+  /** Real time of this frame in milliseconds. */
+  readonly realNow: number;
+  /** True when even very short states may be shown immediately. */
+  readonly isSlowMotion: boolean;
+  /** True while paused, when no update is throttled. */
+  readonly isPaused: boolean;
+}
+
+/** Shortest real time in milliseconds between two changes of the name for screen readers. */
+const ARIA_LABEL_INTERVAL_MS = 250;
+/** Numbers that changed in every frame would be unreadable, and would dominate the cost of drawing. */
+const TEXT_UPDATE_INTERVAL_MS = 90;
+/** Notes need this much height, or they would hide all the vectors. Without vectors, they need half of it. */
+const MIN_NOTES_HEIGHT = 32;
+/** From this term on, a narrow header has space only for the number. */
+const LONG_TERM = 100;
+
+export function buildLostSpan(lostCount: number, { name }: StageSizes): TextSpan {
+  const text = name === "large" ? `${plural(lostCount, "write")} lost` : `${formatCount(lostCount)} lost`;
+  return { text: lostCount === 0 ? "" : text, className: "lost bold" };
+}
+
+function listFaultSpans(faults: readonly MachineFault[]): readonly TextSpan[] {
+  return faults.map(({ label }) => ({ text: label, className: "stage-fault" }));
+}
+
+export type ReplicaBox = ReturnType<typeof createReplicaBox>;
+
+export function createReplicaBox(parent: Element, replicaId: ReplicaId) {
+  const element = appendHtml(parent, "div", "stage-replica", { ...MENU_BUTTON_ATTRIBUTES, "data-replica": replicaId });
+  // The replica's accessible name has the same information.
+  const content = appendHtml(element, "div", "stage-content", { "aria-hidden": "true" });
+  const header = appendHtml(content, "div", "stage-header");
+  const name = appendHtml(header, "span", "stage-name");
+  const mark = appendHtml(header, "span", "stage-member");
+  const role = createTextLine(header, "stage-role");
+  const term = appendHtml(header, "span", "stage-term");
+  const strip = appendHtml(content, "div", "stage-timer");
+  const timer = appendHtml(strip, "div", "");
+  const canvas = appendHtml(content, "canvas", "stage-vectors");
+  const cross = appendSvg(content, "svg", "stage-cross", { viewBox: "-12 -12 24 24" });
+  appendSvg(cross, "path", "", { d: "M-10-10L10 10M-10 10L10-10" });
+  const footer = appendHtml(content, "div", "stage-footer");
+  const drawLag = createLagBar(footer);
+  const footerLine = createTextLine(footer, "");
+  const pile = createQueuePile(content);
+  const body = appendHtml(content, "div", "stage-rows");
+  const notes = createTextLine(appendHtml(body, "div", "stage-note-space"), "stage-note-list");
+  const copy = appendHtml(body, "div", "stage-copy");
+  const log = appendSvg(body, "svg", "stage-log");
+  const index = appendHtml(body, "div", "stage-index");
+  const details = createTextLine(body, "stage-details");
+  appendHtml(content, "div", "stage-frame");
+  let sizes: StageSizes | undefined;
+  let nameUpdatedAt = Number.NEGATIVE_INFINITY;
+  let lastTextUpdate: { readonly at: number; readonly key: string } | undefined;
+
+  const applyLayout = ({ box }: ReplicaLayout, next: StageSizes): void => {
+    const { body: area, rows, headerHeight, footerHeight, height } = next;
+    sizes = next;
+    lastTextUpdate = undefined;
+    writeBox(element, box);
+    writeAttributes(element, { "data-size": next.name, "data-terse": next.isTerse ? "" : undefined });
+    writeBox(header, { height: headerHeight });
+    writeBox(strip, { y: headerHeight });
+    writeBox(canvas, { ...area, height: rows.vectors });
+    writeBox(cross, footerHeight === 0 ? {} : { ...area, height: area.height - rows.log - rows.note - rows.copy });
+    writeBox(body, area);
+    writeBox(footer, { ...area, y: height - footerHeight - 1, height: footerHeight - 3 });
+    writeBox(log, { width: area.width, height: rows.log });
+    writeBox(index, { height: rows.index });
+    writeBox(details.element, { height: rows.note });
+    setVisible(canvas, rows.vectors > 0);
+    setVisible(log, rows.log > 0);
+    copy.replaceChildren();
+    pile.resize(next);
+  };
+
+  const drawWords = (view: BoxContent, { isTerse, body: area, rows }: StageSizes): void => {
+    const [fault] = view.faults;
+    const faultIcon =
+      fault &&
+      ({ kind: "fault", width: 16, height: 16, filled: "", hollow: FAULT_ICONS[fault.kind], isCentred: true } as const);
+    const notesHeight = area.height - rows.copy - rows.log - rows.index - rows.note;
+    const hasNotes = notesHeight >= (rows.vectors > 0 ? MIN_NOTES_HEIGHT : MIN_NOTES_HEIGHT / 2);
+    // A narrow header leaves an unusual role to the footer, and so do notes that have no space.
+    const footerRole = isTerse && view.role !== "follower" && view.look !== "candidate" ? view.role : "";
+    writeText(name, view.name);
+    role.setText([{ text: isTerse ? "" : view.role }, { text: "", icons: faultIcon }]);
+    writeText(term, view.term === undefined ? "" : `${isTerse && view.term >= LONG_TERM ? "" : "term "}${view.term}`);
+    notes.setText(hasNotes ? [...view.notes, ...listFaultSpans(view.faults)] : []);
+    details.setText(rows.note > 0 ? view.details : []);
+    footerLine.setText([{ text: footerRole }, ...(hasNotes ? [] : view.notes), ...view.footer]);
+    drawLag(view.lag);
+    pile.draw(view.queue);
+  };
+
+  const draw = (view: BoxContent, { isSelected, isFocusStop, isPaused, realNow, extraTexts }: ReplicaUiState): void => {
+    if (sizes === undefined) return;
+    writeAttributes(element, {
+      "data-look": view.look,
+      "data-hue": view.hue,
+      "data-apart": view.nonVoter && (view.nonVoter.isRemoved ? "removed" : "joins"),
+      "data-selected": isSelected ? "" : undefined,
+      tabindex: isFocusStop ? 0 : -1,
+    });
+    writeStyle(timer, "width", `${Math.round(200 * (view.timer?.share ?? 0)) / 2}%`);
+    writeAttribute(strip, "data-state", view.timer && (view.timer.isUrgent ? "urgent" : "running"));
+
+    const isRecent = (at: number, interval: number): boolean => !isPaused && realNow >= at && realNow - at < interval;
+    const key = `${view.look} ${view.role} ${view.term}`;
+    if (lastTextUpdate?.key !== key || !isRecent(lastTextUpdate.at, TEXT_UPDATE_INTERVAL_MS)) {
+      lastTextUpdate = { at: realNow, key };
+      drawWords(view, sizes);
+    }
+    if (isRecent(nameUpdatedAt, ARIA_LABEL_INTERVAL_MS)) return;
+    nameUpdatedAt = realNow;
+    writeAttribute(element, "aria-label", [view.accessibleName, ...extraTexts].filter(Boolean).join(", "));
+  };
+
+  /** `slots` are the fixed places that other code fills. */
+  return { element, canvas, slots: { mark, strip, copy, log, index }, applyLayout, draw };
+}
