@@ -321,7 +321,14 @@ const createAppConfig = (
     plugins: () => [licenses.worker, ...(mode === "single" ? [] : [workerPreloadPlugin(matches)])],
     rolldownOptions: {
       output: {
-        codeSplitting: mode !== "single" && defineChunks(matches, "replica", ["run", "src/host/simulationService.ts"]),
+        codeSplitting:
+          mode !== "single" &&
+          defineChunks(
+            matches,
+            "replica",
+            ["run", "src/host/simulationService.ts"],
+            ["queries", "src/host/runQueries.ts"],
+          ),
       },
     },
   },
@@ -338,6 +345,7 @@ const createAppConfig = (
             matches,
             "index",
             ["page", "src/view/ui/shell/mountPage.tsx", "src/host/workerServices.ts"],
+            ["vectors", "src/view/ui/drawing/vectors/vectorLayer.ts"],
             ["opening", "src/view/ui/shell/share/initialRun.ts"],
           ),
       },

@@ -38,7 +38,8 @@ interface StageFieldProps {
 function StageField({ title, position, playhead }: StageFieldProps) {
   const field = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const stage = new SmallStage(assertDefined(field.current, "the place of a small stage"), title);
+    const container = assertDefined(field.current, "the place of a small stage");
+    const stage = new SmallStage(container, title, (question) => playhead.computePoints(position, question));
     const draw = () => {
       const frame = playhead.frames[position];
       if (frame !== undefined) stage.show(frame);

@@ -1,6 +1,11 @@
 /** Plays all compared runs in sync, fetching their frames from the comparison worker one request at a time. */
 import { type Micros, micros } from "../../../../base/units.ts";
-import type { ComparedSpan, ComparisonPlayback, PerColumn } from "../../../../model/protocol/comparison.ts";
+import type {
+  ComparedSpan,
+  ComparisonPlayback,
+  PerColumn,
+  RunComparison,
+} from "../../../../model/protocol/comparison.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 
 /** Playback speeds in virtual seconds per real second, in the order of the list. */
@@ -12,6 +17,7 @@ const PANEL_UPDATE_INTERVAL_MS = 100;
 export interface PlayheadOptions {
   readonly span: ComparedSpan;
   readonly computeFrames: (at: Micros, motion: ComparisonPlayback) => Promise<PerColumn<Frame>>;
+  readonly computePoints: RunComparison["points"];
   readonly onProblem: (error: unknown) => void;
 }
 
@@ -54,6 +60,11 @@ export class Playhead {
   /** The newest frame of each computed run; empty before the first one. */
   get frames(): PerColumn<Frame> {
     return this.#frames;
+  }
+
+  /** Asks for a run's items at the time of its newest frame. */
+  get computePoints(): RunComparison["points"] {
+    return this.#options.computePoints;
   }
 
   get rate(): number {

@@ -3,6 +3,7 @@
 import { plural } from "../../../../base/formatText.ts";
 import { nameOf } from "../../../../base/ids.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { QueryPoints } from "../../../../model/protocol/replication/itemPoints.ts";
 import type { StageSize } from "../../../layout/stage/stageSizes.ts";
 import { formatList } from "../../../store/format.ts";
 import { withCurrentMembers } from "../../../store/membership/membershipView.ts";
@@ -10,6 +11,7 @@ import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
 import { ClusterFigure, type StageUiState } from "../../drawing/figures/clusterFigure.ts";
 import { describeController } from "../../drawing/figures/controllerText.ts";
 import { LAZY_STAGE_FEATURES } from "../../drawing/figures/lazyStageFeatures.ts";
+import { StageVectors } from "../../drawing/vectors/vectorLayer.ts";
 
 /** A state without selection and focus, because a small stage has only one name for screen readers. */
 const NO_SELECTION: StageUiState = {
@@ -66,10 +68,13 @@ export class SmallStage {
   readonly #surface: CanvasSurface;
   /** Covers the empty stage until its first frame is drawn. */
   readonly #placeholder = document.createElement("p");
+  readonly #lifetime = new AbortController();
+  readonly #uiState: StageUiState;
   #frame: Frame | undefined;
   #nameUpdatedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(container: HTMLElement, title: string) {
+  constructor(container: HTMLElement, title: string, queryPoints: QueryPoints) {
+    this.#uiState = { ...NO_SELECTION, vectors: new StageVectors(queryPoints, this.#lifetime.signal) };
     this.#container = container;
     this.#title = title;
     const stage = document.createElement("div");
@@ -101,6 +106,7 @@ export class SmallStage {
   }
 
   destroy(): void {
+    this.#lifetime.abort();
     this.#surface.destroy();
     this.#container.replaceChildren();
   }
@@ -110,6 +116,6 @@ export class SmallStage {
     const { size, palette, resolution, reducesMotion } = this.#surface;
     const isTiny = size.width < TINY_WIDTH_PX;
     const view = { size, palette, resolution, reducesMotion, isTouch: false, realNow: performance.now() };
-    this.#figure.draw(isTiny ? { ...this.#frame, clients: [] } : this.#frame, view, NO_SELECTION);
+    this.#figure.draw(isTiny ? { ...this.#frame, clients: [] } : this.#frame, view, this.#uiState);
   }
 }

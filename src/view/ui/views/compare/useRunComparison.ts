@@ -67,8 +67,13 @@ export function useRunComparison(request: ComparisonRequest | undefined) {
     const begin = (): ComparisonWorker => {
       const comparison = openComparison(request);
       const computeFrames: RunComparison["pictures"] = (at, motion) => comparison.pictures(at, motion);
+      const computePoints: RunComparison["points"] = (column, question) => comparison.points(column, question);
       const onProblem = (error: unknown) => fail(comparison, error);
-      return { comparison, request, playhead: new Playhead({ span: request, computeFrames, onProblem }) };
+      return {
+        comparison,
+        request,
+        playhead: new Playhead({ span: request, computeFrames, computePoints, onProblem }),
+      };
     };
     const readResults = async (thread: ComparisonWorker): Promise<ComparisonResults | undefined> => {
       if (thread.request === request || request.kind !== "settings") return undefined;

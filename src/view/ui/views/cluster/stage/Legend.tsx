@@ -20,6 +20,7 @@ import { ENVELOPE_SIZE, envelopePaths } from "../../../drawing/figures/hintIcon.
 import { HOURGLASS_PATH } from "../../../drawing/figures/indexShapes.ts";
 import { itemCellPaths } from "../../../drawing/figures/itemShapes.ts";
 import { burstPath, MESSAGE_GLYPHS } from "../../../drawing/figures/messageShapes.ts";
+import type { MarkLegendEntry } from "../../../drawing/vectors/markShapes.ts";
 import { lazyPopup, PopupButton, type PopupProps } from "../../../shared/controls/PopupButton.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 import { MemberMark } from "./MemberMark.tsx";
@@ -174,10 +175,29 @@ const MARKS: Readonly<
 /** Real time in milliseconds between two updates of the legend. */
 const UPDATE_INTERVAL_MS = 500;
 
-/** The entries for the current frame. `isTooFast` is true while links show numbers instead of single messages. */
-function useLegendContent(isTooFast: () => boolean, isDetailed = true): LegendContent {
+interface LegendProps {
+  /** True while links show numbers instead of single messages. */
+  readonly isTooFast: () => boolean;
+  readonly listItemMarks: () => readonly MarkLegendEntry[];
+  readonly isDetailed?: boolean;
+}
+
+type FullContent = LegendContent & { readonly itemMarks: readonly MarkLegendEntry[] };
+
+function countEntries({ itemMarks, shapes, marks }: FullContent): number {
+  return itemMarks.length + shapes.length + marks.length;
+}
+
+/** The entries for the current frame. */
+function useLegendContent({ isTooFast, listItemMarks, isDetailed = true }: LegendProps): FullContent {
   const { frames } = useServices();
-  const [content, setContent] = useState<LegendContent>({ shapes: [], marks: [], hue: 1, omittedText: "" });
+  const [content, setContent] = useState<FullContent>({
+    itemMarks: [],
+    shapes: [],
+    marks: [],
+    hue: 1,
+    omittedText: "",
+  });
   useEffect(() => {
     let checkedAt = Number.NEGATIVE_INFINITY;
     const recentShapes = new Map<MessageShape, ShapeSighting>();
@@ -189,15 +209,15 @@ function useLegendContent(isTooFast: () => boolean, isDetailed = true): LegendCo
       recordVisibleShapes(frame, recentShapes);
       if (frame.isPlaying && now - checkedAt < UPDATE_INTERVAL_MS) return;
       checkedAt = now;
-      const next = buildLegendContent(frame, recentShapes, isTooFast(), isDetailed);
+      const next = { ...buildLegendContent(frame, recentShapes, isTooFast(), isDetailed), itemMarks: listItemMarks() };
       setContent((previous) => keepIfEqual(previous, next));
     });
-  }, [frames, isTooFast, isDetailed]);
+  }, [frames, isTooFast, listItemMarks, isDetailed]);
   return content;
 }
 
 interface EntriesProps {
-  readonly content: LegendContent;
+  readonly content: FullContent;
   readonly shownCount?: number;
   /** True in the one-line legend, which starts with roles and logs and omits entry numbers. */
   readonly isBrief?: boolean;
@@ -205,6 +225,18 @@ interface EntriesProps {
 
 /** The entries of the legend as items of a list, the most important first. Only the first `shownCount` are visible. */
 function Entries({ content, shownCount = Number.POSITIVE_INFINITY, isBrief = false }: EntriesProps) {
+  const itemMarks = content.itemMarks.map(({ name, shapes }) => {
+    const paths = shapes.map((shape) => <path key={shape.stroke ?? ""} fill="none" {...shape} />);
+    return {
+      key: name,
+      icon: (
+        <Icon radius={11} hue={0}>
+          {paths}
+        </Icon>
+      ),
+      name,
+    };
+  });
   const shapes = content.shapes.map(({ shape, hue }) => ({
     key: `shape ${shape}`,
     icon: <MessageIcon shape={shape} hue={hue} />,
@@ -227,7 +259,7 @@ function Entries({ content, shownCount = Number.POSITIVE_INFINITY, isBrief = fal
   });
   // Message shapes normally come first. In a leaderless cluster, the item cells need explaining more.
   const entries = isBrief || content.marks.some(isLeaderlessMark) ? [...marks, ...shapes] : [...shapes, ...marks];
-  return entries.map(({ key, icon, name }, index) => (
+  return [...itemMarks, ...entries].map(({ key, icon, name }, index) => (
     <li key={key} className="nowrap" data-away={index < shownCount ? undefined : ""}>
       {icon}
       {name}
@@ -236,7 +268,7 @@ function Entries({ content, shownCount = Number.POSITIVE_INFINITY, isBrief = fal
 }
 
 /** Measures how many trailing entries overflow the list. */
-function useOverflowCount(list: RefObject<HTMLElement | null>, content: LegendContent): number {
+function useOverflowCount(list: RefObject<HTMLElement | null>, content: FullContent): number {
   const [overflowCount, setOverflowCount] = useState(0);
   useLayoutEffect(() => {
     const { current: element } = list;
@@ -245,7 +277,7 @@ function useOverflowCount(list: RefObject<HTMLElement | null>, content: LegendCo
       const bounds = element.getBoundingClientRect();
       const boxes = [...element.children].map((entry) => entry.getBoundingClientRect());
       const first = boxes.findIndex(({ right, bottom }) => right > bounds.right + 1 || bottom > bounds.bottom + 1);
-      setOverflowCount(first < 0 ? 0 : content.shapes.length + content.marks.length - first);
+      setOverflowCount(first < 0 ? 0 : countEntries(content) - first);
     };
     measure();
     const sizes = new ResizeObserver(measure);
@@ -265,8 +297,8 @@ function FullLegend(props: PopupProps) {
 }
 
 /** The button shows how many entries do not fit, and opens the full legend. */
-export function Legend({ isTooFast }: { readonly isTooFast: () => boolean }) {
-  const content = useLegendContent(isTooFast);
+export function Legend(props: LegendProps) {
+  const content = useLegendContent(props);
   const list = useRef<HTMLUListElement>(null);
   const overflowCount = useOverflowCount(list, content);
   const name = overflowCount > 0 ? `+${overflowCount}: full legend` : "Full legend";
@@ -278,26 +310,20 @@ export function Legend({ isTooFast }: { readonly isTooFast: () => boolean }) {
         </PopupButton>
       </LegendContext>
       <ul className="stage-entries" aria-label="Legend" ref={list}>
-        <Entries content={content} shownCount={content.shapes.length + content.marks.length - overflowCount} />
+        <Entries content={content} shownCount={countEntries(content) - overflowCount} />
       </ul>
     </div>
   );
 }
 
 /** The one-line legend of a presentation. It drops the entries that do not fit, least important first. */
-export function PresenterLegend({
-  isTooFast,
-  isDetailed,
-}: {
-  readonly isTooFast: () => boolean;
-  readonly isDetailed: boolean;
-}) {
-  const content = useLegendContent(isTooFast, isDetailed);
+export function PresenterLegend(props: LegendProps) {
+  const content = useLegendContent(props);
   const list = useRef<HTMLUListElement>(null);
   const overflowCount = useOverflowCount(list, content);
   return (
     <ul className="stage-entries stage-legend-line muted" aria-label="Legend" ref={list}>
-      <Entries content={content} shownCount={content.shapes.length + content.marks.length - overflowCount} isBrief />
+      <Entries content={content} shownCount={countEntries(content) - overflowCount} isBrief />
     </ul>
   );
 }

@@ -72,7 +72,7 @@ export function Stage() {
     target?.element.setAttribute("aria-expanded", String(isOpen));
     return () => target?.element.setAttribute("aria-expanded", "false");
   }, [target, isOpen]);
-  const { refs, layout, tooQuick } = useStageFigure(openMenu);
+  const { refs, layout, legendProps } = useStageFigure(openMenu);
   return (
     <>
       <section className="stage" aria-label="Stage" ref={refs.viewport}>
@@ -95,8 +95,8 @@ export function Stage() {
         </div>
         {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
       </section>
-      {presentsLesson && !isWatched ? <PresenterLegend isTooFast={tooQuick} isDetailed={showsProtocolMarks} /> : null}
-      {showsProtocolMarks && !presentsLesson ? <Legend isTooFast={tooQuick} /> : null}
+      {presentsLesson && !isWatched ? <PresenterLegend {...legendProps} isDetailed={showsProtocolMarks} /> : null}
+      {showsProtocolMarks && !presentsLesson ? <Legend {...legendProps} /> : null}
     </>
   );
 }

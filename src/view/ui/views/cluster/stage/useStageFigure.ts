@@ -23,6 +23,7 @@ import type { FollowingFeature } from "../../../drawing/figures/followingFeature
 import { LAZY_STAGE_FEATURES } from "../../../drawing/figures/lazyStageFeatures.ts";
 import { createPartitionPreview } from "../../../drawing/figures/partitionPreview.ts";
 import { resolveTabStops, type TabStops } from "../../../drawing/figures/tabStops.ts";
+import type { StageVectors } from "../../../drawing/vectors/vectorLayer.ts";
 import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
 import { retryWithBackoff } from "../../../shared/browser/retry.ts";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
@@ -53,12 +54,10 @@ const OBSERVED_STATE_KEYS = [
 /** The code for zooming, which is not part of the page's first load. */
 const zoomModule = lazyModule(() => import("../gestures/stageZoom.ts"));
 const labelModule = lazyModule(() => import("../../../drawing/following/messageLabelLayer.ts"));
+const vectorModule = lazyModule(() => import("../../../drawing/vectors/vectorLayer.ts"));
 const followModule = lazyModule(() => import("../../../drawing/following/followedItemLayer.ts"));
 
-/**
- * Draws the stage into the elements of `refs`, and handles focus and gestures. The function `tooQuick` returns true
- * while links show numbers instead of single messages.
- */
+/** Draws the stage into the elements of `refs`, and handles focus and gestures. */
 export function useStageFigure(onOpen: (target: FigureTarget) => void) {
   const services = useServices();
   const viewport = useRef<HTMLDivElement>(null);
@@ -81,8 +80,9 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
     return () => stage.destroy();
   }, [services, onOpen]);
   useEffect(() => controllerRef.current?.showPreset(preset));
-  const tooQuick = useCallback(() => controllerRef.current?.figure.isTooFast ?? false, []);
-  return { refs: { viewport, container, surface, canvas }, layout, tooQuick };
+  const isTooFast = useCallback(() => controllerRef.current?.figure.isTooFast ?? false, []);
+  const listItemMarks = useCallback(() => controllerRef.current?.vectors?.listLegendEntries() ?? [], []);
+  return { refs: { viewport, container, surface, canvas }, layout, legendProps: { isTooFast, listItemMarks } };
 }
 
 class StageController {
@@ -90,6 +90,7 @@ class StageController {
   readonly #elements: StageElements;
   readonly #lifetime = new AbortController();
   #preset: Preset | undefined;
+  #vectors: StageVectors | undefined;
   readonly #requestedModules = new Set<object>();
   #stops: TabStops | undefined;
   #threatened: ReadonlySet<string> = new Set();
@@ -118,6 +119,15 @@ class StageController {
 
   get figure(): ClusterFigure {
     return this.#painter.figure;
+  }
+
+  /** Undefined until the code for the vectors has loaded, which the first call starts. */
+  get vectors(): StageVectors | undefined {
+    const module = this.#request(vectorModule);
+    this.#vectors ??=
+      module &&
+      new module.StageVectors((question) => this.#services.session.query("points", question), this.#lifetime.signal);
+    return this.#vectors;
   }
 
   /** Labels the controller with the name that the preset's database has for it. */
@@ -282,7 +292,7 @@ class StageController {
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       plannedGroups: state.plannedGroups,
       isAboutLogs: isLessonAboutLogs(state),
-      vectors: undefined,
+      vectors: this.vectors,
       hidesLosses: !isRevealed,
       lostCount: Math.max(0, countLossFigures(frame).lost - selectLossFigures(state).omittedLate),
       lossHolder: story?.lossHolder,
