@@ -22,7 +22,7 @@ test("the boxes show their vectors, and lost items only after the loss", async (
   await openPaused(page);
   const r2 = replica(page, "r2");
   await expect.poll(() => readColours(r2)).toEqual(["grey"]);
-  await page.keyboard.press("1");
+  await page.getByRole("button", { name: /^Async/ }).click();
   await causeSiteOutage(page);
   await expect.poll(() => readColours(r2)).toEqual(["grey", "red"]);
   await expect(r2).toHaveAccessibleName(/lost items/);
@@ -31,6 +31,7 @@ test("the boxes show their vectors, and lost items only after the loss", async (
 });
 
 test("each of Compare's clusters shows its vectors", { tag: "@long" }, async ({ page }) => {
+  await page.setViewportSize({ width: 1_440, height: 1_200 });
   await openPaused(page);
   await chooseView(page, "Compare modes");
   const clusters = page.locator(".compare-field:has([data-replica])");

@@ -5,7 +5,7 @@ import type { Palette } from "../figures/palette.ts";
 
 export type DrawnMark = Exclude<ItemMark, "none">;
 
-/** One shape of a mark, centred on the origin, for a canvas or as the attributes of an SVG path. */
+/** One shape of a mark, centred on the origin, for a canvas or an SVG drawing. */
 interface MarkShape {
   readonly d: string;
   readonly fill?: string;

@@ -226,7 +226,9 @@ interface EntriesProps {
 /** The entries of the legend as items of a list, the most important first. Only the first `shownCount` are visible. */
 function Entries({ content, shownCount = Number.POSITIVE_INFINITY, isBrief = false }: EntriesProps) {
   const itemMarks = content.itemMarks.map(({ name, shapes }) => {
-    const paths = shapes.map((shape) => <path key={shape.stroke ?? ""} fill="none" {...shape} />);
+    const paths = shapes.map(({ d, fill = "none", stroke = "none", strokeWidth }) => (
+      <path key={stroke} d={d} style={{ fill, stroke, strokeWidth }} />
+    ));
     return {
       key: name,
       icon: (
