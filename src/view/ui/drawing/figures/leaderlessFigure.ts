@@ -49,12 +49,9 @@ function describeRole(model: LeaderlessViewModel, sizes: StageSizes, isSlowMotio
 }
 
 /** `model` has no gaps and no unsettled write while they are too short-lived to show. */
-export function buildLeaderlessContent(
-  model: LeaderlessViewModel,
-  sizes: StageSizes,
-  uiState: ReplicaUiState,
-): BoxContent {
-  const { isDown, isStandIn, lag, missingCount, replication } = model;
+function buildLeaderlessContent(model: LeaderlessViewModel, sizes: StageSizes, uiState: ReplicaUiState): BoxContent {
+  const { isDown, isStandIn, missingCount, replication: progress, hue, note } = model;
+  const lag = model.lag?.duration === 0 && (isDown || missingCount > 0) ? undefined : model.lag;
   const lagSpan = { text: lag ? `lag ${lag.text}` : "", className: lag?.isLong ? "stage-long-lag" : "" };
   const lostSpan = buildLostSpan(isDown || isStandIn ? 0 : uiState.lostCount, sizes);
   return {
@@ -66,12 +63,13 @@ export function buildLeaderlessContent(
     timer: undefined,
     // The followed item's label counts its own hints, and a second count would seem to contradict it.
     notes: sizes.isFollowing ? [] : [buildHintSpan(model, sizes)],
-    details: replication ? listProgressSpans(replication, model.hue) : [{ text: model.note, className: "faint" }],
+    details: [...(progress ? listProgressSpans(progress, hue) : []), { text: note, className: "faint" }],
     footer: [
       ...(lag?.isLong ? [lagSpan, lostSpan] : [lostSpan, lagSpan]),
       // The count includes versions that were never acknowledged, so it does not say "stale".
       { text: missingCount > 0 && !lag?.isLong ? `lacks ${formatCount(missingCount)}` : "" },
     ],
+    lag,
     queue: isStandIn ? undefined : { depth: missingCount, isBlocked: false },
   };
 }
@@ -107,7 +105,7 @@ export function createLeaderlessFigure(box: ReplicaBox) {
     uiState: ReplicaUiState,
   ) => {
     const { realNow, isSlowMotion, isAnimated } = uiState;
-    const isBehind = gapFilter.isSettled(model.missingCount > 0, realNow, isSlowMotion);
+    const isBehind = gapFilter.isSettled(model.missingCount > 0, realNow, isSlowMotion) || model.lag?.isLong;
     const hasOpenWrite = model.unsettledHue !== undefined || model.replication !== undefined;
     const isUnsettled = writeFilter.isSettled(hasOpenWrite, realNow, isSlowMotion);
     const hasRanges = sizes.scope === "all" && sizes.footerHeight > 0 && !model.isDown && !model.isStandIn;

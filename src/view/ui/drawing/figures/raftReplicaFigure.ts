@@ -60,15 +60,13 @@ function listLeaderSpans(model: ReplicaViewModel, { footerHeight, body }: StageS
 }
 
 /** `model` has no lag and no queue while they are too short-lived to show. */
-export function buildRaftContent(model: ReplicaViewModel, sizes: StageSizes, uiState: ReplicaUiState): BoxContent {
-  const { shape, nonVoter, lag, lossText, note, isInSync } = model;
+function buildRaftContent(model: ReplicaViewModel, sizes: StageSizes, uiState: ReplicaUiState): BoxContent {
+  const { shape, nonVoter, lag, lossText, note, isInSync, unappliedText } = model;
   const isLeader = shape === "leader";
-  const hasLag = lag !== undefined && (!isLeader || lag.duration > 0) && model.votes === undefined;
-  const lagSpan = {
-    text: hasLag ? `lag ${lag.text}` : model.unappliedText,
-    className: lag?.isLong ? "stage-long-lag" : "",
-  };
-  const lostSpan = buildLostSpan(shape === "dead" || lossText !== "" ? 0 : uiState.lostCount, sizes);
+  // No lag says "up to date", which only a running follower of a live leader can claim.
+  const hasLag = lag !== undefined && (lag.duration > 0 || (shape === "follower" && !model.waitsForDeadLeader));
+  const lagSpan = { text: hasLag ? `lag ${lag.text}` : unappliedText, className: lag?.isLong ? "stage-long-lag" : "" };
+  const lostSpan = buildLostSpan(shape === "dead" || lossText.endsWith("lost") ? 0 : uiState.lostCount, sizes);
   return {
     ...model,
     look: shape,
@@ -79,14 +77,15 @@ export function buildRaftContent(model: ReplicaViewModel, sizes: StageSizes, uiS
       { text: uiState.hadLostWrites ? `only ${model.name} had them` : "", className: "lost" },
       { text: isInSync === false && nonVoter === undefined ? "not in sync" : "", className: "warning" },
       { text: shape === "dead" && nonVoter?.isRemoved === false ? nonVoter.label : "" },
+      { text: sizes.scope === "all" && sizes.rows.note === 0 && !nonVoter && note.startsWith("snapshot") ? note : "" },
     ],
     details: note.split(" · ").map((text) => ({ text, className: "faint" })),
     footer: [
       ...listVoteSpans(model, sizes),
       ...(lag?.isLong ? [lagSpan, lostSpan] : [lostSpan, lagSpan]),
-      ...(isLeader && !hasLag ? listLeaderSpans(model, sizes) : []),
+      ...(isLeader && (!hasLag || model.voterTallies.length > 0) ? listLeaderSpans(model, sizes) : []),
       { text: nonVoter?.received ?? "", className: "muted" },
-      { text: isInSync && !isLeader ? "in sync" : "", className: "muted" },
+      { text: isInSync && shape === "follower" ? "in sync" : "", className: "muted" },
     ],
     lag: hasLag ? lag : undefined,
     queue:
@@ -104,8 +103,9 @@ export function createRaftReplicaFigure(box: ReplicaBox) {
     if (sizes.rows.log > 0) log.draw(strip, sizes, isAnimated);
     const hasLag = lagFilter.isSettled((model.lag?.duration ?? 0) > 0, realNow, isSlowMotion);
     const hasQueue = queueFilter.isSettled(model.queueDepth > 0, realNow, isSlowMotion);
-    const lag = hasLag ? model.lag : model.lag && describeLag(ZERO, false);
-    box.draw(buildRaftContent({ ...model, lag, queueDepth: hasQueue ? model.queueDepth : 0 }, sizes, uiState), uiState);
+    const lag = hasLag || model.lag?.isLong ? model.lag : model.lag && describeLag(ZERO, false);
+    const queueDepth = hasQueue || lag?.isLong ? model.queueDepth : 0;
+    box.draw(buildRaftContent({ ...model, lag, queueDepth }, sizes, uiState), uiState);
   };
 
   return { ...box, draw };
