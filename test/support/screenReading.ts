@@ -97,7 +97,7 @@ export async function readScreen(walk: ItemWalk) {
         selectLossFigures(state),
       ),
       findLossTimes(state).size > 0 ? "a product has lost a write" : "",
-      story.stageMarks?.lostWrites === undefined ? "" : `the stage shows ${story.stageMarks.lostWrites.count} lost`,
+      story.lossHolder === undefined ? "" : `the stage shows that only r${story.lossHolder} had the lost writes`,
     ],
     acknowledgedByMode: state.modeResults.map(({ acknowledged }) => acknowledged),
     acknowledged: state.requests?.writes.succeeded ?? 0,

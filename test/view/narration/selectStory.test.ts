@@ -803,7 +803,7 @@ describe("the story", () => {
     );
   });
 
-  it("keeps the healed partition and lost writes on the stage while it describes them", () => {
+  it("marks the only replica that had the lost writes while it describes them", () => {
     const counters = { ...calmCounters, acknowledgedWritesLost: 2 };
     const sides = [[r1, c1]];
     const parted = { ...done({ kind: "partition", groups: sides }), sequence: 1 };
@@ -811,9 +811,9 @@ describe("the story", () => {
     const gone = [1, 2].map((at) => ({ ...lost(at, 43 + at, seconds(6)), sequence: 2 + at }));
     const verdicts = [aLoss(2, [r1])];
     const afterLoss = aFrame({ counters, verdicts, events: [parted, whole, ...gone] });
-    expect(story(afterLoss).stageMarks).toEqual({ healedGroups: sides, lostWrites: { from: r1, count: 2 } });
+    expect(story(afterLoss).lossHolder).toBe(r1);
     // A partition that lost nothing leaves no trace once it heals.
-    expect(story(aFrame({ events: [parted, whole] })).stageMarks).toBeUndefined();
+    expect(story(aFrame({ events: [parted, whole] })).lossHolder).toBeUndefined();
   });
 
   it("offers to show the first loss and to explain the last", () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../../src/base/ids.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { regionRoundTrips } from "../../../src/model/protocol/network/roundTrips.ts";
-import { distantRegionGaps } from "../../../src/view/layout/network/regionMap.ts";
+import { distantRegionGaps } from "../../../src/view/layout/network/latencySteps.ts";
 import { createPatchedRun } from "../../../src/view/store/runInputs.ts";
 import { applyRegionDraft, createRegionDraft } from "../../../src/view/ui/shell/regions/regionDraft.ts";
 

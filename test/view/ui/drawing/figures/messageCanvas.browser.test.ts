@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replicaIds } from "../../../../../src/base/ids.ts";
 import { micros } from "../../../../../src/base/units.ts";
-import { computeFullLayout } from "../../../../../src/view/layout/stage/fullLayout.ts";
+import { computeStageLayout } from "../../../../../src/view/layout/stage/stageLayout.ts";
 import { MessageCanvas } from "../../../../../src/view/ui/drawing/figures/messageCanvas.ts";
 import { readPalette } from "../../../../../src/view/ui/drawing/figures/palette.ts";
 import { aFlight, aFrame, aLostFlight, r1, r2 } from "../../../../support/frames.ts";
@@ -11,7 +11,10 @@ it("moves a lost message's burst with its link while paused", () => {
   const frame = aFrame({ isPlaying: false });
   const lost = { ...frame, flights: [aLostFlight(r1, r2, frame.virtualNow)] };
   const layoutFor = (width: number, height: number) =>
-    computeFullLayout({ width, height }, { ring: replicaIds(3), clients: [], groups: [], scope: "plain" });
+    computeStageLayout(
+      { width, height },
+      { ring: replicaIds(3), clients: [], groups: [], scope: "plain", hasLog: true },
+    );
   const options = {
     ...{ palette: readPalette(document.body), isTooFast: false, reducesMotion: false },
     ...{ selectedId: undefined, resolution: 1 },
@@ -30,8 +33,8 @@ it("moves a lost message's burst with its link while paused", () => {
 it("repaints a playing run once a message has moved by a pixel, and a paused run always", () => {
   const start = aFrame({ isPlaying: true, playbackRate: 0.02 });
   const frame = { ...start, flights: [aFlight(r1, r2, 0.4, {}, start.virtualNow)] };
-  const cast = { ring: replicaIds(3), clients: [], groups: [], scope: "plain" } as const;
-  const layout = computeFullLayout({ width: 1124, height: 696 }, cast);
+  const cast = { ring: replicaIds(3), clients: [], groups: [], scope: "plain", hasLog: true } as const;
+  const layout = computeStageLayout({ width: 1124, height: 696 }, cast);
   const palette = readPalette(document.body);
   const options = { palette, isTooFast: false, reducesMotion: false, selectedId: undefined, resolution: 1 };
   const repaintsAfter = (elapsed: number, parts: Partial<typeof frame> = {}) => {

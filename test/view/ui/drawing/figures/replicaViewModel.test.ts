@@ -11,16 +11,16 @@ import { aFrame, aReplica, leading } from "../../../../support/frames.ts";
 const [r1, r2] = [replicaId(1), replicaId(2)];
 
 /** Returns the lag text of leader r1 and follower r2 when both have this lag. */
-function displayedLags(lag: Micros): readonly string[] {
+function displayedLags(lag: Micros): readonly (string | undefined)[] {
   const frame = aFrame({ replicas: [aReplica(r1, { lag, status: leading([r2]) }), aReplica(r2, { lag })] });
   return frame.replicas.map(
-    (replica) => buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow).lag,
+    (replica) => buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow).lag?.text,
   );
 }
 
-it("shows a follower's lag unless it would round to zero", () => {
-  expect(displayedLags(micros(10))).toEqual(["", ""]);
-  expect(displayedLags(millis(4))).toEqual(["", "4 ms"]);
+it("gives a follower's lag, but none for the moment in which a leader commits", () => {
+  expect(displayedLags(micros(10))).toEqual(["0 ms", "0 ms"]);
+  expect(displayedLags(millis(4))).toEqual(["0 ms", "4 ms"]);
 });
 
 it("shows a leader's lag once it is unable to commit", () => {
@@ -38,6 +38,6 @@ it("shows no lag for a replica with a complete log while there is no leader", ()
   const [, whole, short] = replicas.map((replica) =>
     buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow),
   );
-  expect(whole).toMatchObject({ lag: "", lagText: "", unappliedText: "1 not applied" });
-  expect(short).toMatchObject({ lag: "6 s", lagText: "6 s", unappliedText: "" });
+  expect(whole).toMatchObject({ lag: undefined, unappliedText: "1 not applied" });
+  expect(short).toMatchObject({ lag: { text: "6 s", isLong: true }, unappliedText: "" });
 });

@@ -28,20 +28,17 @@ type LabelsByName = ReadonlyMap<string, readonly string[]>;
 /** Returns an element's visible words, ignoring numbers and ids. */
 function wordsIn(node: Node): readonly string[] {
   if (node instanceof Element && node.matches("[hidden], [display=none], .sr-only")) return [];
-  // The first replica's log has this caption whatever the answer is.
-  if (node instanceof Text && node.data === "log") return [];
   if (node instanceof Text) return node.data.match(/\b[a-z]{3,}\b/g) ?? [];
   return [...node.childNodes].flatMap(wordsIn);
 }
 
-/** Ignores "leader" and "follower", which give nothing away because they are visible from the first scene. */
+/** These give nothing away, because every leader or follower has them from the first scene. */
+const ROLE_WORDS = ["leader", "vectors", "follower"];
+
 function readReplicaLabels(): LabelsByName {
   const servers = [...document.querySelectorAll<HTMLElement>(".stage-replica")];
   return new Map(
-    servers.map((one) => [
-      `r${one.dataset.replica}`,
-      wordsIn(one).filter((word) => word !== "leader" && word !== "follower"),
-    ]),
+    servers.map((one) => [`r${one.dataset.replica}`, wordsIn(one).filter((word) => !ROLE_WORDS.includes(word))]),
   );
 }
 

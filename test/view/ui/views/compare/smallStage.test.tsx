@@ -6,7 +6,7 @@ import { partitionOfFive } from "../../../../support/frames.ts";
 it("hides per-replica counts of lost writes", () => {
   expect(partitionOfFive.replicas.some(({ doomedCount }) => doomedCount > 0)).toBe(true);
   const place = document.createElement("div");
-  const stage = new SmallStage(place, "Asynchronous");
+  const stage = new SmallStage(place, "Asynchronous", async () => undefined);
   stage.show(partitionOfFive);
   expect(place.textContent).toContain("leader");
   expect(place.textContent).not.toMatch(/\d lost/);

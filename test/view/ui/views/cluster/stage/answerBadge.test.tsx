@@ -17,12 +17,12 @@ function buildComparison(alive: boolean): SearchComparison {
 
 const getStage = () => within(screen.getByRole("region", { name: "Stage" }));
 const listPlaces = () =>
-  [...document.querySelectorAll(".stage-replica, .stage-card, .stage-client")].map((one) => one.getAttribute("style"));
+  [...document.querySelectorAll(".stage-replica, .stage-client")].map((one) => one.getAttribute("style"));
 
 it("moves nothing when the search opens or shows a replica's own data", async () => {
   const { user, store } = await renderApp({ frame: healthyTrio, shows: "plain", comparison: buildComparison(true) });
   const places = listPlaces();
-  expect(places).toHaveLength(9);
+  expect(places).toHaveLength(6);
   await user.keyboard("/");
   await getStage().findByText("would answer");
   expect(listPlaces()).toEqual(places);

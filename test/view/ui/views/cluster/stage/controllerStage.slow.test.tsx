@@ -104,8 +104,11 @@ describe("the controller on the stage", () => {
     expect(screen.getByRole("timer")).toHaveTextContent("r2 silent for 12 of 33 s");
     await emit({ virtualNow: seconds(21) });
     expect(screen.getByRole("timer")).toHaveTextContent("r2 silent for 20 of 33 s");
+    const band = document.querySelector(".stage .stage-in-sync");
+    expect(band).toHaveAttribute("d", expect.stringMatching(/^M/));
     act(() => services.frames.publish({ ...healthyTrio, runId: 2 }));
-    expect(document.querySelector(".stage-controller, .stage-timeout, .stage .stage-in-sync")).toBeNull();
+    expect(document.querySelector(".stage-controller, .stage-timeout")).toBeNull();
+    expect(band).toHaveAttribute("d", "");
   });
 
   it("explains pings and the in-sync set, and shows no election timer or vote", async () => {
@@ -114,7 +117,7 @@ describe("the controller on the stage", () => {
     await renderStage({ frame: { ...withController(), replicas, flights } });
     expect(screen.getByRole("list", { name: "Legend" })).toHaveTextContent(/ping.*in-sync set/);
     expect(screen.getByRole("region", { name: "Stage" })).not.toHaveTextContent(/vote/);
-    expect(document.querySelector(":is(.stage-countdown, .stage-track):not([display=none])")).toBeNull();
+    expect(document.querySelector(".stage-timer[data-state]")).toBeNull();
   });
 });
 

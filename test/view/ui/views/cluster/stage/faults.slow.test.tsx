@@ -193,7 +193,7 @@ describe("a message on the stage", () => {
     const app = await renderApp({ frame: aFrame({ flights: [flight], isPlaying: true, playbackRate: 0.001 }) });
     await app.emit();
     const link = figure(/^link r1 to r2/);
-    const middle = /M([\d.-]+) ([\d.-]+)[LQ].*?([\d.-]+) ([\d.-]+)$/.exec(
+    const middle = /M([\d.-]+),([\d.-]+)[LQ].*?([\d.-]+),([\d.-]+)$/.exec(
       link.querySelector(".stage-link-hit")?.getAttribute("d") ?? "",
     );
     const [, x1, y1, x2, y2] = (middle ?? []).map(Number);

@@ -61,7 +61,7 @@ it("labels only the item's messages, marks a lost one, and removes the labels af
     .map(({ id, from, to }) => ({ messageId: id, from, to, role: "copy", versions: [NEW] }) as const);
   const { services } = await renderStage({ frame: withFollowed({ messages }, { ...healthyTrio, flights }) });
   await waitFor(() => expect(readTexts(".message-label")).toBe("€149 × €149 dropped"));
-  expect(document.querySelector("canvas")).toHaveAttribute("data-dimmed");
+  expect(document.querySelector("canvas.stage-flights")).toHaveAttribute("data-dimmed");
   act(() => services.frames.publish(healthyTrio));
   expect(document.querySelector(".message-label, .copy-label, [data-dimmed]")).toBeNull();
 });

@@ -111,7 +111,7 @@ describe("the state of a replica's index", () => {
 });
 
 describe("the page during a rebuild", () => {
-  it("shows it on the replica's card and in its accessible name, until the index is switched off", async () => {
+  it("shows it in the replica's box and in its accessible name, until the index is switched off", async () => {
     const app = await renderStage();
     await app.emit(await frameAt(5_000, INDEXED, RESTART));
     const r2 = screen.getByRole("button", { name: /^replica r2.*, 240 stored, 120 indexed, 3\.0 s left$/ });

@@ -1,7 +1,6 @@
-// Tests the accessible names, glyphs, cards and legend of a leaderless cluster's stage.
+// Tests the accessible names, boxes and legend of a leaderless cluster's stage.
 import { act, screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { buildLegendContent } from "../../../../../../src/view/ui/views/cluster/stage/legendContent.ts";
 import { aClient, anOperation, c2, healthyTrio, r1, r2, r3 } from "../../../../../support/frames.ts";
 import {
@@ -12,12 +11,10 @@ import {
   leaderlessTrouble,
 } from "../../../../../support/leaderlessFrames.ts";
 import { renderStage } from "../../../../../support/renderStage.tsx";
+import { figure, inside, isShown, listShownTexts, readPart } from "../../../../../support/replicaBoxes.ts";
 
-const figure = (name: RegExp) => screen.getByRole("button", { name });
-const inside = (element: Element, selector: string) => assertDefined(element.querySelector(selector), selector);
 const looks = (name: RegExp) =>
   [...figure(name).querySelectorAll(".stage-item")].map((cell) => cell.getAttribute("data-look"));
-const isShown = (element: Element) => element.getAttribute("display") !== "none";
 
 describe("a leaderless replica", () => {
   it("is named by its stale items, coordinated writes and hints, with no role or term", async () => {
@@ -35,7 +32,7 @@ describe("a leaderless replica", () => {
 
   it("shares the colour of a write with the others that have it, until it is fully replicated", async () => {
     const { emit } = await renderStage({ frame: leaderlessFive });
-    const hue = (name: RegExp) => inside(figure(name), ".stage-glyph").getAttribute("data-hue");
+    const hue = (name: RegExp) => figure(name).getAttribute("data-hue");
     expect(hue(/replica r2/)).toBe("2");
     expect(
       [/replica r1/, /replica r3/, /replica r4/, /replica r5/].map(hue).filter((other) => other === "2"),
@@ -50,21 +47,19 @@ describe("a leaderless replica", () => {
     expect(hue(/replica r2/)).toBe("settled");
   });
 
-  it("counts stale items on its card when its glyph is too small for the word", async () => {
+  it("counts stale items in the small boxes of a large cluster", async () => {
     await renderStage({ frame: leaderlessCrowd(9) });
-    for (const stale of screen.getAllByRole("button", { name: /^replica r\d, (?!down).*missing the newest/ })) {
-      expect(isShown(inside(stale, ".stage-term"))).toBe(false);
-      expect(inside(stale, ".stage-title")).toHaveTextContent(/lacks \d/);
-    }
+    for (const stale of screen.getAllByRole("button", { name: /^replica r\d, (?!down).*missing the newest/ }))
+      expect(readPart(stale, "footer")).toContainEqual(expect.stringMatching(/^lacks \d/));
   });
 
-  it("shows its stale item count in its glyph, or on its card when down", async () => {
+  it("shows its stale item count, also when down", async () => {
     await renderStage({ frame: leaderlessTrouble });
-    expect(inside(figure(/replica r3/), ".stage-term")).toHaveTextContent("1");
-    expect(inside(figure(/replica r3/), ".stage-glyph-name")).toHaveTextContent("r3");
+    expect(readPart(figure(/replica r3/), "header")).toContain("r3");
+    expect(readPart(figure(/replica r3/), "footer")).toEqual(["lacks 1"]);
+    expect(readPart(figure(/replica r3/), "pile-count")).toEqual(["1"]);
     const dead = figure(/^replica r1, down, missing the newest version of 3 items/);
-    expect(isShown(inside(dead, ".stage-term"))).toBe(false);
-    expect(within(dead).getByText("3 missing on disk")).toBeInTheDocument();
+    expect(readPart(dead, "details")).toEqual(["3 missing on disk"]);
   });
 
   it("shows a write's replication progress and its hint count", async () => {
@@ -72,7 +67,7 @@ describe("a leaderless replica", () => {
     const r2Figure = figure(/replica r2/);
     expect(within(r2Figure).getByText("1 of 3 replicas")).toBeInTheDocument();
     expect(inside(r2Figure, ".stage-replicas .filled").getAttribute("d")?.match(/M/g)).toHaveLength(1);
-    expect(within(r2Figure).getByText("3 for r1")).toBeInTheDocument();
+    expect(within(r2Figure).getByText("3 hints for r1")).toBeInTheDocument();
     expect(within(r2Figure).getByText("241 vectors")).toBeInTheDocument();
   });
 
@@ -84,8 +79,9 @@ describe("a leaderless replica", () => {
 
   it("does not flicker with short-lived states at real-time speed", async () => {
     await renderStage({ frame: { ...leaderlessFive, isPlaying: true, playbackRate: 1 } });
-    expect(isShown(inside(figure(/replica r4/), ".stage-term"))).toBe(false);
-    expect(inside(figure(/replica r2/), ".stage-glyph")).toHaveAttribute("data-hue", "settled");
+    expect(readPart(figure(/replica r4/), "footer")).toEqual(["lag 0 ms"]);
+    expect(readPart(figure(/replica r4/), "pile-count")).toEqual([]);
+    expect(figure(/replica r2/)).toHaveAttribute("data-hue", "settled");
     expect(isShown(inside(figure(/replica r2/), ".stage-item-frame"))).toBe(false);
   });
 
@@ -140,17 +136,17 @@ describe("the legend of a leaderless cluster", () => {
 });
 
 describe("a leaderless cluster without protocol marks", () => {
-  it("has no cells or rings, and says what the colour of a disc means", async () => {
+  it("has no cells or hash ranges, and says what the colour of a header means", async () => {
     const { services } = await renderStage({ frame: leaderlessTrouble });
-    const rings = () => [...document.querySelectorAll(".stage-figure g:has(> .stage-range)")].filter(isShown);
-    expect(rings()).toHaveLength(2);
+    const ranges = () => [...document.querySelectorAll('.stage-figure .stage-range:not([data-differs], [d=""])')];
+    expect(ranges()).toHaveLength(2);
     act(() => services.store.getState().toggleProtocolMarks());
-    expect(rings()).toEqual([]);
+    expect(ranges()).toEqual([]);
     expect([...document.querySelectorAll(".stage-item")].filter(isShown)).toEqual([]);
-    expect(inside(figure(/replica r2/), ".stage-glyph")).toHaveAttribute("data-hue", "2");
+    expect(figure(/replica r2/)).toHaveAttribute("data-hue", "2");
     expect(within(figure(/replica r2/)).getByText("new write via r2")).toBeInTheDocument();
     expect(figure(/replica r1/)).not.toHaveTextContent("new write");
-    expect(figure(/replica r1/)).toHaveTextContent("lacks 3");
+    expect(listShownTexts(figure(/replica r1/))).toContain("lacks 3");
   });
 
   it("lists none of those marks in a presentation's legend", () => {

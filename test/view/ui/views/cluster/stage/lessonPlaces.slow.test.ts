@@ -1,9 +1,11 @@
 // Tests where the membership lessons draw their replicas, before they join and after they leave.
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../../../src/base/assert.ts";
+import { computePartitionBoundary } from "../../../../../../src/view/layout/faults/partitionBoundary.ts";
 import { segmentsCross, segmentsOf } from "../../../../../../src/view/layout/geometry.ts";
-import { computeFullLayout } from "../../../../../../src/view/layout/stage/fullLayout.ts";
+import { withReservedPlaces } from "../../../../../../src/view/layout/membership/reservedPlaces.ts";
 import { buildStageInput } from "../../../../../../src/view/layout/stage/stageInput.ts";
+import { computeStageLayout } from "../../../../../../src/view/layout/stage/stageLayout.ts";
 import { withCurrentMembers } from "../../../../../../src/view/store/membership/membershipView.ts";
 import { describeNonVoter } from "../../../../../../src/view/ui/drawing/figures/membershipIndicators.ts";
 import { reserveLessonPlaces } from "../../../../../../src/view/ui/views/cluster/stage/lessonPlaces.ts";
@@ -18,8 +20,12 @@ async function layOutStops(name: string) {
     for (const step of ask ? (["asking", "answered"] as const) : (["said"] as const)) {
       const { lessonProgress, frame } = await stopAt(at, step);
       const reservedPlaces = reserveLessonPlaces({ scenario, lessonProgress }, frame);
-      const input = { ...buildStageInput(withCurrentMembers(frame), "plain"), reservedPlaces };
-      stops.push({ step, frame, layout: computeFullLayout({ width: 1040, height: 400 }, input) });
+      const input = withReservedPlaces(buildStageInput(withCurrentMembers(frame), "plain"), reservedPlaces);
+      stops.push({
+        step,
+        frame,
+        layout: computeStageLayout({ width: 1040, height: 400 }, input, computePartitionBoundary),
+      });
     }
   }
   return stops;
@@ -33,7 +39,7 @@ it.each([
 ])("keeps every replica of %s in one place, and outlines %j at the question", async (name, outlined) => {
   const places = new Map<number, readonly number[]>();
   for (const { step, layout } of await layOutStops(name)) {
-    const { replicas, announcedReplicas = [] } = layout;
+    const { replicas, announcedReplicas } = layout;
     expect(findLayoutOverlaps(layout)).toEqual([]);
     if (step === "asking") expect(announcedReplicas.map(({ replicaId }) => replicaId)).toEqual(outlined);
     for (const { replicaId, x, y } of [...replicas, ...announcedReplicas]) {
@@ -46,11 +52,7 @@ it.each([
 
 it("outlines new replicas on the leader's side, and does not call them removed after a rollback", async () => {
   const stops = await layOutStops("three-become-five");
-  const {
-    replicas,
-    announcedReplicas = [],
-    partitionBoundary,
-  } = assertDefined(
+  const { replicas, announcedReplicas, partitionBoundary } = assertDefined(
     stops.find(({ step }) => step === "asking"),
     "the question",
   ).layout;

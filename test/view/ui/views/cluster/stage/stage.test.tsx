@@ -5,7 +5,8 @@ import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { logIndex, type ReplicaId, term } from "../../../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../../../src/base/units.ts";
 import { HEALTHY } from "../../../../../../src/model/protocol/replication/step.ts";
-import type { ReplicaParts } from "../../../../../support/frameBuilders.ts";
+import { selectStory } from "../../../../../../src/view/narration/selectStory.ts";
+import { calmCounters, type ReplicaParts } from "../../../../../support/frameBuilders.ts";
 import {
   aClient,
   aConfig,
@@ -28,19 +29,15 @@ import {
 } from "../../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../../support/menus.ts";
 import { renderStage } from "../../../../../support/renderStage.tsx";
+import { countShapes, figure, inside, isShown, readPart, readTimer } from "../../../../../support/replicaBoxes.ts";
 import { Shortcuts } from "../../../../../support/Shortcuts.tsx";
 import { createSandboxScenario } from "../../../../../support/sandboxScenario.ts";
-
-const figure = (name: RegExp) => screen.getByRole("button", { name });
-const inside = (element: Element, selector: string) => assertDefined(element.querySelector(selector), selector);
+import { done, lost } from "../../../../store/eventFixtures.ts";
 
 describe("the stage", () => {
   it("draws interpolated frames as well as final ones", async () => {
     const { services } = await renderStage({ frame: electionOfFive });
-    const left = () => {
-      const arc = inside(figure(/replica r5/), ".stage-countdown");
-      return Number.parseFloat(arc.getAttribute("stroke-dasharray") ?? "");
-    };
+    const left = () => assertDefined(readTimer(figure(/replica r5/)), "a timer");
     const before = left();
     services.frames.show({ ...electionOfFive, virtualNow: micros(electionOfFive.virtualNow - 10_000) });
     const onTheWay = left();
@@ -51,13 +48,13 @@ describe("the stage", () => {
 
   it("changes its elements only with a key frame", async () => {
     const { services } = await renderStage({ frame: electionOfFive });
-    const arc = () => inside(figure(/replica r5/), ".stage-countdown").getAttribute("stroke-dasharray");
-    const before = arc();
+    const timer = () => readTimer(figure(/replica r5/));
+    const before = timer();
     const later = { ...electionOfFive, isPlaying: true, virtualNow: micros(electionOfFive.virtualNow + 10_000) };
     services.frames.publish(later, false);
-    expect(arc()).toBe(before);
+    expect(timer()).toBe(before);
     services.frames.publish(later, true);
-    expect(arc()).not.toBe(before);
+    expect(timer()).not.toBe(before);
   });
 
   it("counts the messages between key frames in a link's rate", async () => {
@@ -80,44 +77,53 @@ describe("a replica on the stage", () => {
     expect(figure(/^replica r2, follower, voted for r3, term 5$/)).toBeInTheDocument();
   });
 
-  it("has a shape, a letter and a number for its role and term, not colour alone", async () => {
+  it("has an outline, a name and a number for its role and term, not colour alone", async () => {
     await renderStage({ frame: electionOfFive });
-    const glyph = (name: RegExp) => inside(figure(name), ".stage-glyph");
-    expect(glyph(/replica r3/)).toHaveAttribute("data-shape", "candidate");
-    expect(inside(glyph(/replica r3/), ".stage-glyph-name")).toHaveTextContent("r3");
-    expect(inside(glyph(/replica r3/), ".stage-term")).toHaveTextContent("5");
-    expect(glyph(/replica r1/)).toHaveAttribute("data-shape", "dead");
-    expect(glyph(/replica r2/)).toHaveAttribute("data-hue", "5");
-    const disc = inside(glyph(/replica r2/), ".stage-body").getAttribute("d");
-    expect(inside(glyph(/replica r3/), ".stage-body").getAttribute("d")).not.toBe(disc);
+    const looks = [/replica r1/, /replica r2/, /replica r3/].map((name) => figure(name).dataset.look);
+    expect(looks).toEqual(["dead", "follower", "candidate"]);
+    expect(readPart(figure(/replica r3/), "header")).toEqual(["r3", "candidate", "term 5"]);
+    expect(readPart(figure(/replica r1/), "header")).toEqual(["r1", "down", "term 4"]);
+    expect(figure(/replica r2/)).toHaveAttribute("data-hue", "5");
   });
 
   it("shows its remaining election timeout, emphasised near expiry", async () => {
     await renderStage({ frame: electionOfFive });
-    const arc = inside(figure(/replica r5/), ".stage-countdown");
-    expect(Number.parseFloat(arc.getAttribute("stroke-dasharray") ?? "")).toBeCloseTo(0.16, 2);
-    expect(arc).toHaveAttribute("data-last");
-    expect(inside(figure(/replica r2/), ".stage-countdown")).not.toHaveAttribute("data-last");
-    expect(inside(figure(/replica r1/), ".stage-countdown")).toHaveAttribute("display", "none");
+    expect(readTimer(figure(/replica r5/))).toBeCloseTo(0.16, 2);
+    expect(inside(figure(/replica r5/), ".stage-timer")).toHaveAttribute("data-state", "urgent");
+    expect(inside(figure(/replica r2/), ".stage-timer")).toHaveAttribute("data-state", "running");
+    expect(readTimer(figure(/replica r1/))).toBeUndefined();
+  });
+
+  it.each(["plain", "all"] as const)("shows its votes and its timer as a candidate on the %s stage", async (shows) => {
+    await renderStage({ frame: electionOfFive, shows });
+    const candidate = figure(/replica r3/);
+    expect(readPart(candidate, "footer")).toEqual(["2 of 3", "votes"]);
+    expect(["filled", "hollow"].map((look) => countShapes(inside(candidate, `.stage-votes .${look}`)))).toEqual([2, 1]);
+    expect(readTimer(candidate)).toBeGreaterThan(0);
   });
 
   it("calls the leader of an older term stale and counts what it will lose", async () => {
     await renderStage({ frame: partitionOfFive });
     const stale = figure(/^replica r1, old leader, term 4, 7 acknowledged writes will be rolled back$/);
-    expect(within(stale).getByText("7 writes to roll back")).toBeInTheDocument();
+    expect(readPart(stale, "header")).toEqual(["r1", "old leader", "term 4"]);
+    expect(readPart(stale, "note-list")).toEqual(["7 lost"]);
     expect(figure(/^replica r4, leader, term 5$/)).toBeInTheDocument();
   });
 
-  it("shows its queue as pips, hollow once the leader that owed it is dead, and as a count", async () => {
+  it("shows its queue as a pile, hollow once the leader that owed it is dead, and as a count", async () => {
     const { emit } = await renderStage({ frame: electionOfFive });
-    const boxes = (look: string) =>
-      (inside(figure(/replica r5/), `.stage-pips .${look}`).getAttribute("d") ?? "").split("M").length - 1;
-    expect([boxes("hollow"), boxes("filled")]).toEqual([4, 0]);
-    const [first, ...others] = electionOfFive.replicas;
-    const last = assertDefined(others.pop(), "r5");
-    await emit({ replicas: [assertDefined(first, "r1"), ...others, { ...last, queueDepth: 27 }] });
-    expect(boxes("hollow")).toBe(11);
-    expect(within(figure(/replica r5/)).getByText("missing 27")).toBeInTheDocument();
+    const slabs = inside(figure(/replica r5/), ".stage-slabs");
+    expect(countShapes(slabs)).toBe(4);
+    expect(slabs).toHaveAttribute("data-blocked");
+    const { replicas } = electionOfFive;
+    await emit({
+      replicas: replicas.map((replica, index) =>
+        index === 4 ? { ...replica, queueDepth: 27 } : { ...replica, alive: true },
+      ),
+    });
+    expect(countShapes(slabs)).toBeGreaterThan(4);
+    expect(slabs).not.toHaveAttribute("data-blocked");
+    expect(readPart(figure(/replica r5/), "pile-count")).toEqual(["27"]);
   });
 
   it("shows snapshot transfer progress", async () => {
@@ -125,7 +131,7 @@ describe("a replica on the stage", () => {
       progress: [aProgress(r2, { state: "snapshot", snapshotSent: 60, snapshotTotal: 240 }), aProgress(r3)],
     });
     await renderStage({ frame: aFrame({ replicas: [aReplica(r1, { status }), aReplica(r2), aReplica(r3)] }) });
-    expect(within(figure(/replica r2/)).getByText("snapshot, 60 of 240")).toBeInTheDocument();
+    expect(readPart(figure(/replica r2/), "details")).toEqual(["snapshot", "60 of 240"]);
   });
 
   it("does not flicker with momentary lag at real-time speed", async () => {
@@ -133,7 +139,8 @@ describe("a replica on the stage", () => {
     await renderStage({
       frame: aFrame({ isPlaying: true, playbackRate: 1, replicas: [aReplica(r1, { status: leading([r2]) }), lagging] }),
     });
-    expect(within(figure(/replica r2/)).queryByText(/^lag/)).not.toBeInTheDocument();
+    expect(readPart(figure(/replica r2/), "footer")).toEqual(["lag 0 ms"]);
+    expect(readPart(figure(/replica r2/), "pile-count")).toEqual([]);
   });
 });
 
@@ -269,18 +276,18 @@ describe("links and clients", () => {
     const asked = (outcome: "unknown" | "empty" | "acknowledged") =>
       aFrame({ clients: [aClient(c1, r1, { openRequestCount: 1, last: anOperation(r1, { outcome }) })] });
     const { emit } = await renderStage({ frame: asked("acknowledged") });
-    expect(figure(/^client c1, 1 active, put p-318: acknowledged in 26 ms$/)).toBeInTheDocument();
+    expect(figure(/^client c1, put p-318: acknowledged in 26 ms, 1 active$/)).toBeInTheDocument();
     await emit({ clients: asked("unknown").clients });
-    expect(figure(/^client c1, 1 active, put p-318: no reply in 2 s: unknown$/)).toBeInTheDocument();
+    expect(figure(/^client c1, put p-318: no reply in 2 s: unknown, 1 active$/)).toBeInTheDocument();
     await emit({ clients: asked("empty").clients });
-    expect(figure(/client c1.*found nothing$/)).toBeInTheDocument();
+    expect(figure(/client c1.*found nothing, 1 active$/)).toBeInTheDocument();
   });
 
   it("shows a client's pending write even after a later search is answered", async () => {
     const openWrite = anOperation(r1, { outcome: "open", endedAt: undefined });
     const last = anOperation(r1, { operation: "search", id: "", outcome: "answered" });
     await renderStage({ frame: aFrame({ clients: [aClient(c1, r1, { openRequestCount: 1, openWrite, last })] }) });
-    expect(figure(/^client c1, 1 active, put p-318: waiting for r1$/)).toBeInTheDocument();
+    expect(figure(/^client c1, put p-318: waiting for r1, 1 active$/)).toBeInTheDocument();
   });
 });
 
@@ -400,7 +407,11 @@ describe("a dragged replica", () => {
   const far = aFrame({
     replicas: [aReplica(r1, { status: leading([r2, r3]) }), aReplica(r2, { status: away }), aReplica(r3)],
   });
-  const placeOf = (name: RegExp) => [figure(name).style.left, figure(name).style.top].map(Number.parseFloat);
+  const placeOf = (name: RegExp) => {
+    const { left, top, width, height } = figure(name).style;
+    const [x = 0, y = 0, across = 0, down = 0] = [left, top, width, height].map(Number.parseFloat);
+    return [x + across / 2, y + down / 2];
+  };
 
   it("follows the pointer, shows its latency, and sends one command on release", async () => {
     const { session } = await renderStage({ frame: healthyTrio });
@@ -477,6 +488,25 @@ describe("a partition", () => {
     expect(figure(/link r1 to r2, blocked by the partition/)).toHaveAttribute("data-style", "walled");
   });
 
+  it("leaves no line once it has healed, even while the story tells of its lost writes", async () => {
+    const groups = [[r1], [r2, r3]];
+    const { emit, store } = await renderStage({
+      frame: aFrame({ groups, disconnectedLinks: cutsBetween(groups) }),
+      shows: "plain",
+    });
+    const listLines = () =>
+      [...document.querySelectorAll(".stage-partition path")].filter((path) => isShown(path) && countShapes(path) > 0);
+    await waitFor(() => expect(listLines()).not.toEqual([]));
+    const counters = { ...calmCounters, acknowledgedWritesLost: 1 };
+    const events = [done({ kind: "partition", groups }), done({ kind: "heal" }), lost(1, 44, seconds(5))].map(
+      (event, sequence) => ({ ...event, sequence: sequence + 1 }),
+    );
+    await emit(aFrame({ counters, events }));
+    expect(selectStory(store.getState()).headline).toMatch(/lost/);
+    expect(listLines()).toEqual([]);
+    expect(screen.queryByRole("img", { name: /^partition/ })).toBeNull();
+  });
+
   it("has no age on its tag within the first second", async () => {
     const groups = [[r1], [r2, r3]];
     await renderStage({
@@ -504,29 +534,28 @@ describe("a machine fault", () => {
     ["slow disk", "its disk takes 20 ms longer to sync", ill({ extraDiskSync: millis(20) })],
     ["corrupt record", "a record on its disk is corrupt", ill({}, { disk: { isLying: false, isDamaged: true } })],
     ["clock 1 s behind, 20% fast", "clock 1 s behind, 20% fast", ill({ clockOffset: seconds(-1), clockDrift: 0.2 })],
-  ])("appears as a badge and in the accessible name: %s", async (words, told, frame) => {
+  ])("appears as a note, as an icon and in the accessible name: %s", async (words, told, frame) => {
     await renderStage({ frame });
     const sick = figure(new RegExp(`^replica r2, follower of r1, term 1, ${told}$`));
-    const plate = inside(sick, ".stage-fault");
-    expect(plate).not.toHaveAttribute("hidden");
-    expect(plate).toHaveTextContent(words);
-    expect(inside(plate, "path").getAttribute("d")).toMatch(/^M/);
-    expect(inside(figure(/^replica r1/), ".stage-fault")).toHaveAttribute("hidden");
+    expect(readPart(sick, "note-list")).toEqual([words]);
+    const icon = inside(sick, ".stage-header .stage-fault .hollow");
+    expect([isShown(icon), countShapes(icon) > 0]).toEqual([true, true]);
+    expect(figure(/^replica r1/).querySelector(".stage-fault")).toBeNull();
   });
 
   it("does not say that a leader rejects writes", async () => {
     await renderStage({ frame: ill({ refusesWrites: true }, { status: { role: "leader" } }) });
-    expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent("rejects if follower");
+    expect(readPart(figure(/^replica r2/), "note-list")).toEqual(["rejects if follower"]);
   });
 
-  it("is only counted once two others are named", async () => {
+  it("is listed with the others, the most important first", async () => {
     await renderStage({ frame: ill({ paused: true, slowFactor: 3, refusesWrites: true }) });
-    expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent("paused, rejects writes, 1 more fault");
+    expect(readPart(figure(/^replica r2/), "note-list")).toEqual(["paused", "rejects writes", "slow ×3"]);
   });
 
   it("lists clock skew before refused writes, since it can cause an election", async () => {
     await renderStage({ frame: ill({ refusesWrites: true, clockDrift: 1 }) });
-    expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent(/^clock twice as fast/);
+    expect(readPart(figure(/^replica r2/), "note-list")).toEqual(["clock twice as fast", "rejects writes"]);
   });
 });
 
@@ -538,7 +567,7 @@ describe("a candidate that lags", () => {
       status: { role: "candidate", currentTerm: term(2), leaderId: undefined, votedFor: r2, votes: [r2] },
     });
     await renderStage({ frame: aFrame({ replicas: [aReplica(r1), candidate, aReplica(r3)] }) });
-    expect(inside(figure(/^replica r2, candidate/), ".stage-row")).toHaveTextContent("lag 1.2 s1 of 2votes");
+    expect(readPart(figure(/^replica r2, candidate/), "footer")).toEqual(["1 of 2", "votes", "lag 1.2 s"]);
   });
 });
 
@@ -575,9 +604,6 @@ describe("a presented stage", () => {
     );
     await emit();
     expect(figure(/^replica r1/).querySelectorAll('[data-state="appended"]')).toHaveLength(2);
-    expect([...document.querySelectorAll(".stage-log-name")].flatMap(({ textContent }) => textContent || [])).toEqual([
-      "log",
-    ]);
     const entries = () => [...screen.getByRole("list", { name: "Legend" }).children].map((item) => item.textContent);
     expect(entries().slice(0, 3)).toEqual(["candidate", "committed", "uncommitted"]);
     expect(entries()).not.toContain("commit index");
@@ -605,6 +631,6 @@ describe("another run", () => {
     });
     expect(screen.getAllByRole("button", { name: /^replica r/ })).toHaveLength(1);
     // Term 1 led earlier and has the first colour.
-    expect(inside(figure(/replica r1/), ".stage-glyph")).toHaveAttribute("data-hue", "4");
+    expect(figure(/replica r1/)).toHaveAttribute("data-hue", "4");
   });
 });

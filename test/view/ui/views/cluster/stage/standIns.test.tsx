@@ -14,6 +14,7 @@ import { r1, r4 } from "../../../../../support/frames.ts";
 import { startWalk } from "../../../../../support/itemWalk.ts";
 import { renderPart } from "../../../../../support/renderPart.tsx";
 import { renderStage } from "../../../../../support/renderStage.tsx";
+import { figure } from "../../../../../support/replicaBoxes.ts";
 import { SLOPPY_SCENARIOS } from "../../../../../support/sloppyQuorumScenarios.ts";
 
 beforeAll(loadWordTable);
@@ -28,8 +29,7 @@ async function runUntil(name: keyof typeof SLOPPY_SCENARIOS, milliseconds: numbe
   return { session: walk.session, state, cluster, followed, frame: { ...followed, followedItem: undefined } };
 }
 
-const figure = (name: string | RegExp) => screen.getByRole("button", { name });
-const shapeOf = (name: RegExp) => figure(name).querySelector(".stage-glyph")?.getAttribute("data-shape");
+const shapeOf = (name: RegExp) => figure(name).getAttribute("data-look");
 
 describe.each(["plain", "all"] as const)("a stand-in on the %s stage", (shows) => {
   it("has its own shape and name, and says whom its hint is for", async () => {
