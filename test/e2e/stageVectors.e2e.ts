@@ -31,7 +31,6 @@ test("the boxes show their vectors, and lost items only after the loss", async (
 });
 
 test("each of Compare's clusters shows its vectors", { tag: "@long" }, async ({ page }) => {
-  await page.setViewportSize({ width: 1_440, height: 1_200 });
   await openPaused(page);
   await chooseView(page, "Compare modes");
   const clusters = page.locator(".compare-field:has([data-replica])");
