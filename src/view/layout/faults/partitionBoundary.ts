@@ -5,8 +5,10 @@
 import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
 import {
   type Box,
+  centreOf,
   clampBetween,
   cornersOf,
+  distance,
   inflateBox,
   movePoint,
   type Point,
@@ -23,10 +25,10 @@ import {
   pointOnPath,
   withPartitionCrossing,
 } from "../network/linkPaths.ts";
-import { CLIENT_COLUMN_WIDTH } from "../stage/clientSlots.ts";
+import { CLIENT_COLUMN_WIDTH, measureClientRow } from "../stage/clientSlots.ts";
 import type { Obstacles } from "../stage/freeSpace.ts";
 import type { StageFigures } from "../stage/stageLayout.ts";
-import { PARTITION_EDGE_WIDTH } from "../stage/stageSizes.ts";
+import { PARTITION_EDGE_WIDTH, type StageSize } from "../stage/stageSizes.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
 import { placeTag } from "./tagPlacement.ts";
 import { traceVoronoiBorder, type VoronoiSite } from "./voronoiBorder.ts";
@@ -63,9 +65,9 @@ export function computePartitionBoundary(
   obstacles: Obstacles,
 ): PartitionBoundary | undefined {
   const sideOf = (address: Address) => partitionGroupIndex(groups, address);
-  // The lines of clients in columns are not drawn.
+  // The lines of clients at the edges are not drawn.
   const isClientLink = ({ from }: DrawnLink) => isClient(from);
-  const drawnLinks = figures.clientPlaces === "columns" ? links.filter((link) => !isClientLink(link)) : links;
+  const drawnLinks = figures.clientPlaces !== "beside" ? links.filter((link) => !isClientLink(link)) : links;
   const isSevered = ({ from, to }: DrawnLink) => sideOf(from) !== sideOf(to);
   if (!links.some(isSevered)) return undefined;
   const severedLinks = drawnLinks.filter(isSevered);
@@ -79,20 +81,25 @@ export function computePartitionBoundary(
   const band = computeBand(figures.regions) ?? (figures.regions.length > 0 ? computeBand([]) : undefined);
   const markedLinks = band === undefined ? severedLinks : severedLinks.filter(isClientLink);
   const marks = markedLinks.flatMap((link) => crossingMark(link, band?.width ?? width, obstacles));
-  // The label stands near the upper end of a line, where few links cross it. Marks have theirs at a side of the stage.
-  const downwardLines = band?.lines.map((line) =>
-    (line[0]?.y ?? 0) > (line.at(-1)?.y ?? 0) ? line.toReversed() : line,
-  );
-  const inset = PARTITION_LABEL_SIZES[0].width / 2 + 4;
-  const sides = [inset, obstacles.size.width - inset].map((x) => [0, obstacles.size.height].map((y) => ({ x, y })));
-  const label = placeTag([...(downwardLines ?? []), ...sides], obstacles, PARTITION_LABEL_SIZES);
+  const label = placeTag(listLabelPoints(band?.lines ?? [], obstacles.size), obstacles, PARTITION_LABEL_SIZES);
   return { lines: [], width, ...band, marks, label };
+}
+
+/** The label stands near an end of a line, where few links cross it, or else at a side of the stage. */
+function listLabelPoints(lines: PartitionBoundary["lines"], size: StageSize): readonly Point[] {
+  const middle = centreOf({ x: 0, y: 0, ...size });
+  const inset = PARTITION_LABEL_SIZES[0].width / 2 + 4;
+  const sides = [inset, size.width - inset].map((x) => [0, size.height].map((y) => ({ x, y })));
+  return [
+    ...lines.flat().sort((a, b) => distance(b, middle) - distance(a, middle)),
+    ...sides.flatMap((side) => pointsAlong(side, SAMPLE_SPACING)),
+  ];
 }
 
 /** Finds a line that crosses all links in `severedReplicaLinks` and none in `intactLinks`, if one exists. */
 function continuousBoundary(
   sideOf: (address: Address) => number,
-  { size, replicas, clients, clientPlaces, controller, regions }: StageFigures,
+  { size, sizes, replicas, clients, clientPlaces, controller, regions }: StageFigures,
   severedReplicaLinks: readonly DrawnLink[],
   intactLinks: readonly DrawnLink[],
   widest: number,
@@ -114,7 +121,7 @@ function continuousBoundary(
         ? []
         : toSites(side, outline(inflateBox(box, -PARTITION_EDGE_WIDTH)));
     }),
-    ...(clientPlaces === "columns" ? [] : clients).flatMap(({ anchorReplica, box }) =>
+    ...(clientPlaces === "beside" ? clients : []).flatMap(({ anchorReplica, box }) =>
       toSites(sideOf(anchorReplica), outline(box)),
     ),
     ...intactPaths.flatMap(({ side, segments }) =>
@@ -122,12 +129,13 @@ function continuousBoundary(
     ),
   ];
   const step = Math.max(SAMPLE_SPACING, (size.width + size.height) / 250);
-  // The line ends beyond the stage's edge, or just short of the client columns.
+  // The line ends beyond the stage's edge, or just short of the clients there.
   const stage = inflateBox({ x: 0, y: 0, width: size.width, height: size.height }, 3 * step);
-  const frame =
-    clientPlaces === "columns"
-      ? { ...stage, x: CLIENT_COLUMN_WIDTH, width: size.width - 2 * CLIENT_COLUMN_WIDTH }
-      : stage;
+  const frame = {
+    ...stage,
+    ...(clientPlaces === "columns" && { x: CLIENT_COLUMN_WIDTH, width: size.width - 2 * CLIENT_COLUMN_WIDTH }),
+    ...(clientPlaces === "row" && { height: size.height - measureClientRow(sizes) - stage.y }),
+  };
   const { lines, clearance } = traceVoronoiBorder(sites, frame, step, widest / 2 + PARTITION_EDGE_WIDTH);
   const boundarySegments = lines.flatMap(segmentsOf);
   const width = Math.min(widest, 2 * clearance - PARTITION_EDGE_WIDTH);

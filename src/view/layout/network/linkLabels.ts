@@ -36,7 +36,8 @@ interface LabelledLink {
 /** Fits a label such as "70.5 ms". */
 const LABEL_SIZE = { width: 62, height: 20 };
 /** The places of a label along its link, best first. */
-const LABEL_FRACTIONS = [0.5, 0.35, 0.65];
+const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
+const PARTITION_CLEARANCE = { width: 14, height: 14 };
 /** More latency labels than this would only repeat the same value. */
 const MAX_LABELS_PER_REPLICA = 2;
 
@@ -44,14 +45,15 @@ export function labelBox(centre: Point): Box {
   return boxCentredAt(centre, LABEL_SIZE);
 }
 
-/** A label stands beside its link, clear of passing messages, or else on the link. */
-function placeLinkLabel(path: LinkPath, obstacles: Obstacles): Box | undefined {
+/** A label stands beside its link, clear of passing messages, or else on it. It covers `avoidedBoxes` only if it must. */
+function placeLinkLabel(path: LinkPath, obstacles: Obstacles, avoidedBoxes: readonly Box[]): Box | undefined {
   const { x, y } = direction(path.a, path.b);
   const offset = (Math.abs(y) * LABEL_SIZE.width + Math.abs(x) * LABEL_SIZE.height) / 2 + 5;
-  return [offset, -offset, 0]
+  const freeBoxes = [offset, -offset, 0]
     .flatMap((side) => LABEL_FRACTIONS.map((fraction) => movePoint(pointOnPath(path, fraction), { x: -y, y: x }, side)))
     .map(labelBox)
-    .find((box) => isBoxFree(box, obstacles));
+    .filter((box) => isBoxFree(box, obstacles));
+  return freeBoxes.find((box) => avoidedBoxes.every((avoided) => overlapArea(box, avoided) === 0)) ?? freeBoxes[0];
 }
 
 /** The distant replicas at the ends of a link. A client is as far away as its home. */
@@ -68,8 +70,10 @@ export function labelLinks(
   drawnLinks: readonly DrawnLink[],
   members: StageMembers,
   figureObstacles: Obstacles,
+  partitionLines: readonly (readonly Point[])[],
 ): { readonly links: readonly LinkLayout[]; readonly obstacles: Obstacles } {
   const regionOf = (end: Address) => members.regions?.findIndex(({ replicas }) => replicas.some((id) => id === end));
+  const lineBoxes = partitionLines.flat().map((point) => boxCentredAt(point, PARTITION_CLEARANCE));
   let obstacles = figureObstacles;
   const labelledSubjects: unknown[] = [];
   const countLabels = (subject: unknown): number => labelledSubjects.filter((other) => other === subject).length;
@@ -81,7 +85,7 @@ export function labelLinks(
     const needsLabel =
       (trip !== undefined && countLabels(trip) === 0) ||
       (!isClient(link.from) && distantEnds.some((end) => countLabels(end) < MAX_LABELS_PER_REPLICA));
-    const box = needsLabel ? placeLinkLabel(link.path, obstacles) : undefined;
+    const box = needsLabel ? placeLinkLabel(link.path, obstacles, lineBoxes) : undefined;
     if (box !== undefined) labelledSubjects.push(trip, ...distantEnds);
     obstacles = addObstacles(obstacles, [box]);
     const extraLatency = distantEnds.reduce((sum, end) => addTime(sum, end.extraLatency), ZERO);
@@ -96,9 +100,11 @@ export function labelLinks(
   const placedLabels: { readonly link: DrawnLink; readonly box: Box | undefined }[] = [];
   const links = drawnLinks.map((link): LinkLayout => {
     const siblings = placedLabels.filter((label) => label.link.from === link.from || label.link.to === link.to);
-    const siblingBoxes = siblings.map((label) => label.box);
-    const box =
-      placeLinkLabel(link.path, addObstacles(obstacles, siblingBoxes)) ?? placeLinkLabel(link.path, obstacles);
+    const box = placeLinkLabel(
+      link.path,
+      obstacles,
+      siblings.flatMap((label) => label.box ?? []),
+    );
     placedLabels.push({ link, box });
     const labelCentre = box === undefined ? pointOnPath(link.path, 0.5) : centreOf(box);
     const rateBox = boxCentredAt(labelCentre, RATE_LABEL_SIZE);

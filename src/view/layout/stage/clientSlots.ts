@@ -1,5 +1,6 @@
-/** The slots of the clients: fixed places around their replicas or, on a crowded stage, two columns at its sides. */
+/** The slots of the clients: fixed places around their replicas or, on a crowded stage, a row or two columns at its edges. */
 
+import { polygonContains, polygonHull } from "d3";
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import {
   type Box,
@@ -58,11 +59,19 @@ const SLOTS = [
   [-1, -0.7],
 ] as const;
 
-export function measureClientLink({ linkLength }: StageSizes): number {
-  return linkLength / 2;
+/** The length of a link that fits a message's label and its arrow. */
+export const LABELLED_LINK_LENGTH = 70;
+
+/** A slot with space for a caption has space for the label of a followed write too. */
+export function measureClientLink({ linkLength, clientSlotSize }: StageSizes): number {
+  return clientSlotSize.height > EDGE_CLIENT.height ? LABELLED_LINK_LENGTH : linkLength / 2;
 }
 
-/** The first of the replica's slots that covers no figure and no link. */
+export function slotOf({ box }: ClientLayout, { clientSlotSize }: StageSizes): Box {
+  return boxCentredAt(centreOf(box), clientSlotSize);
+}
+
+/** The first of the replica's slots that is outside the ring, and covers no figure and no link. */
 export function placeClient(
   clientId: ClientId,
   anchor: ReplicaLayout,
@@ -71,13 +80,18 @@ export function placeClient(
 ): ClientLayout | undefined {
   const middle = centreOf(boundsOf(replicas));
   const outward = { x: anchor.x > middle.x + 1 ? 1 : -1, y: anchor.y < middle.y - 1 ? -1 : 1 };
-  const [linkLength, { width, height }] = [measureClientLink(sizes), sizes.clientSize];
-  const takenBoxes = [...[...replicas, ...otherClients].map(({ box }) => box), ...reservedBoxes];
-  const links = linesBetween([...replicas, ...reservedBoxes.slice(0, 1).map(centreOf)]);
-  const box = SLOTS.map(([across, down]): Box => {
+  const [linkLength, { width, height }] = [measureClientLink(sizes), sizes.clientSlotSize];
+  const takenBoxes = [
+    ...replicas.map(({ box }) => box),
+    ...otherClients.map((client) => slotOf(client, sizes)),
+    ...reservedBoxes,
+  ];
+  const corners = [...replicas, ...reservedBoxes.slice(0, 1).map(centreOf)];
+  const [links, ring] = [linesBetween(corners), polygonHull(corners.map(({ x, y }) => [x, y]))];
+  const freeSlot = SLOTS.map(([across, down]): Box => {
     const x = anchor.x + outward.x * across * ((sizes.width + width) / 2 + linkLength);
     const y = anchor.y + outward.y * down * ((sizes.height + height) / 2 + linkLength);
-    const slot = boxCentredAt({ x, y }, sizes.clientSize);
+    const slot = boxCentredAt({ x, y }, sizes.clientSlotSize);
     return {
       ...slot,
       x: Math.round(clampBetween(STAGE_MARGIN, slot.x, size.width - width - STAGE_MARGIN)),
@@ -85,37 +99,70 @@ export function placeClient(
     };
   }).find(
     (slot) =>
-      gapBetween(slot, anchor.box) >= 0.8 * linkLength &&
+      gapBetween(slot, anchor.box) >= linkLength - 1 &&
+      !(ring && polygonContains(ring, [slot.x, slot.y])) &&
       takenBoxes.every((taken) => gapBetween(slot, taken) >= MIN_FIGURE_GAP) &&
       links.every((link) => !segmentIntersectsBox(link, inflateBox(slot, MIN_FIGURE_GAP / 2))),
   );
-  return box && { clientId, anchorReplica: anchor.replicaId, box };
+  return (
+    freeSlot && { clientId, anchorReplica: anchor.replicaId, box: boxCentredAt(centreOf(freeSlot), sizes.clientSize) }
+  );
 }
 
-/** This many clients or more are always placed in columns. */
-export const CLIENT_COLUMNS_THRESHOLD = 9;
-/** Includes the margins on both sides of a client. */
+/** This many clients or more never stand beside their replicas. */
+export const CROWD_THRESHOLD = 9;
+/** The space that a column of clients takes from the stage, including its margins. */
 export const CLIENT_COLUMN_WIDTH = 50;
-const COLUMN_CLIENT = { width: 42, height: 26, maxRowHeight: 60, rowFill: 0.85 };
+const EDGE_CLIENT = { width: 42, height: 26 };
+const CAPTIONED_ROW_HEIGHT = 50;
+const ROW_MARGIN = 6;
+const MAX_ROW_STEP = 130;
+const COLUMN_STEP = { max: 60, fill: 0.85 };
 
-/** Sorts the clients by the places of their replicas, and splits them into two columns of the same length. */
-export function placeInColumns(
-  size: StageSize,
+/** The space that a row of clients takes from the stage, including its margins. */
+export function measureClientRow({ hasClientCaption }: StageSizes): number {
+  return (hasClientCaption ? CAPTIONED_ROW_HEIGHT : EDGE_CLIENT.height) + 2 * ROW_MARGIN;
+}
+
+/** Sorts the clients by the places of their replicas, into a row at the bottom or two columns. */
+export function placeAtEdges(
+  { size, sizes, reservedBoxes }: Surroundings,
   clients: readonly { readonly clientId: ClientId; readonly anchor: ReplicaLayout }[],
+  places: "row" | "columns",
 ): readonly ClientLayout[] {
-  const leftCount = Math.ceil(clients.length / 2);
-  const rowHeight = Math.min(COLUMN_CLIENT.maxRowHeight, size.height / (leftCount + 0.5));
-  const clientSize = { ...COLUMN_CLIENT, height: Math.min(COLUMN_CLIENT.height, COLUMN_CLIENT.rowFill * rowHeight) };
   const byX = clients.toSorted((a, b) => a.anchor.x - b.anchor.x);
-  return [byX.slice(0, leftCount), byX.slice(leftCount)]
-    .flatMap((column, side) =>
-      column
-        .toSorted((a, b) => a.anchor.y - b.anchor.y)
-        .map(({ clientId, anchor }, row): ClientLayout => {
-          const x = CLIENT_COLUMN_WIDTH / 2 + side * (size.width - CLIENT_COLUMN_WIDTH);
-          const y = size.height / 2 + rowHeight * (row + 0.5 - column.length / 2);
-          return { clientId, anchorReplica: anchor.replicaId, box: boxCentredAt({ x, y }, clientSize) };
+  const leftCount =
+    clients.length < CROWD_THRESHOLD
+      ? clients.filter(({ anchor }) => anchor.x <= size.width / 2).length
+      : Math.ceil(clients.length / 2);
+  const rowStep = Math.min(MAX_ROW_STEP, size.width / clients.length);
+  const rowHeight = measureClientRow(sizes);
+  const rowClient = {
+    width: sizes.hasClientCaption ? rowStep - 2 * ROW_MARGIN : EDGE_CLIENT.width,
+    height: rowHeight - 2 * ROW_MARGIN,
+  };
+  const top = Math.max(0, ...reservedBoxes.flatMap(({ x, y, height }) => (x < CLIENT_COLUMN_WIDTH ? y + height : [])));
+  const columnStep = Math.min(
+    COLUMN_STEP.max,
+    (size.height - top) / (Math.max(leftCount, clients.length - leftCount) + 0.5),
+  );
+  const columnClient = { ...EDGE_CLIENT, height: Math.min(EDGE_CLIENT.height, COLUMN_STEP.fill * columnStep) };
+  const lines = places === "row" ? [byX] : [byX.slice(0, leftCount), byX.slice(leftCount)];
+  const edgeSlotOf = (side: number, offset: number): Box => {
+    if (places === "row")
+      return boxCentredAt({ x: size.width / 2 + rowStep * offset, y: size.height - rowHeight / 2 }, rowClient);
+    const x = CLIENT_COLUMN_WIDTH / 2 + side * (size.width - CLIENT_COLUMN_WIDTH);
+    return boxCentredAt({ x, y: (top + size.height) / 2 + columnStep * offset }, columnClient);
+  };
+  return lines
+    .flatMap((line, side) =>
+      (places === "row" ? line : line.toSorted((a, b) => a.anchor.y - b.anchor.y)).map(
+        ({ clientId, anchor }, index) => ({
+          clientId,
+          anchorReplica: anchor.replicaId,
+          box: edgeSlotOf(side, index + 0.5 - line.length / 2),
         }),
+      ),
     )
     .sort((a, b) => a.clientId - b.clientId);
 }

@@ -1,11 +1,11 @@
 /** The two things that take a figure out of its slot: a partition moves clients, and the user drags a replica. */
 
-import type { ReplicaId } from "../../../base/ids.ts";
+import type { Address, ReplicaId } from "../../../base/ids.ts";
 import { ZERO } from "../../../base/units.ts";
 import { partitionGroupIndex } from "../faults/partitionGroups.ts";
 import { type Box, clampBetween, interpolatePoint, type Point } from "../geometry.ts";
 import { type Arrangement, arrangeBoxes } from "./arrangeBoxes.ts";
-import { type ClientLayout, placeClient } from "./clientSlots.ts";
+import { type ClientLayout, placeAtEdges, placeClient, type ReplicaLayout } from "./clientSlots.ts";
 import type { ClientHome, StageInput } from "./stageInput.ts";
 
 /** The members on the client's side of a partition, in the order in which the client tries them. */
@@ -17,16 +17,28 @@ export function listReachableReplicas({ clientId, homeReplica }: ClientHome, inp
     .sort((a, b) => Number(a < homeReplica) - Number(b < homeReplica) || a - b);
 }
 
-/** A client stays if it is in a region or a column, or if its side has no free slot. Its link then shows as cut. */
+/** A client stays if it is in a region, or if its side has no free slot. Its link then shows as cut. */
 export function moveClientsToTheirSides(arrangement: Arrangement, input: StageInput): Arrangement {
-  if (arrangement.clientPlaces !== "beside" || arrangement.regions.length > 0) return arrangement;
-  let clients: readonly ClientLayout[] = arrangement.clients;
-  for (const [index, home] of input.clients.entries()) {
-    const [client, reachableIds] = [clients[index], listReachableReplicas(home, input)];
-    const sideOf = (address: ReplicaId | ClientHome["clientId"]) => partitionGroupIndex(input.groups, address);
-    if (client === undefined || sideOf(client.anchorReplica) === sideOf(client.clientId)) continue;
-    const [movedClient = client] = reachableIds
-      .flatMap((id) => arrangement.replicas.filter(({ replicaId }) => replicaId === id))
+  const { replicas, clientPlaces, regions } = arrangement;
+  if (clientPlaces === "none" || regions.length > 0) return arrangement;
+  const sideOf = (address: Address): number => partitionGroupIndex(input.groups, address);
+  const listAnchors = ({ clientId, anchorReplica }: ClientLayout, index: number): readonly ReplicaLayout[] => {
+    const home = input.clients[index];
+    const ids = home && sideOf(anchorReplica) !== sideOf(clientId) ? listReachableReplicas(home, input) : [];
+    return [...ids, anchorReplica].flatMap((id) => replicas.filter(({ replicaId }) => replicaId === id));
+  };
+  let { clients } = arrangement;
+  if (clientPlaces !== "beside") {
+    const anchored = clients.flatMap((client, index) =>
+      listAnchors(client, index)
+        .slice(0, 1)
+        .map((anchor) => ({ ...client, anchor })),
+    );
+    return { ...arrangement, clients: placeAtEdges(arrangement, anchored, clientPlaces) };
+  }
+  for (const [index, client] of arrangement.clients.entries()) {
+    const [movedClient = client] = listAnchors(client, index)
+      .slice(0, -1)
       .flatMap((anchor) => placeClient(client.clientId, anchor, arrangement, clients.toSpliced(index, 1)) ?? []);
     clients = clients.with(index, movedClient);
   }

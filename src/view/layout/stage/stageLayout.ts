@@ -26,8 +26,8 @@ export interface StageLayout extends Pick<Arrangement, "size" | "sizes" | "repli
   /** Replicas that a lesson mentions before they join. */
   readonly announcedReplicas: readonly ReplicaLayout[];
   readonly controller: ControllerBox | undefined;
-  /** True if the clients are in side columns, where their links are only drawn on demand. */
-  readonly hasClientColumns: boolean;
+  /** True if the clients are in a row or in columns, where their links are only drawn on demand. */
+  readonly hasEdgeClients: boolean;
   readonly links: readonly LinkLayout[];
   readonly partitionBoundary: PartitionBoundary | undefined;
   /** The line of a partition that the user is about to create. */
@@ -66,7 +66,12 @@ export function computeStageLayout(
   const pathBetween = createPathLookup(figures, partitionBoundary?.lines.flatMap(segmentsOf) ?? [], groups);
   const drawnLinks = listLinks(figures, input, pathBetween, true);
   return {
-    ...labelLinks(drawnLinks, input, addObstacles(fixedObstacles, [partitionBoundary?.label])),
+    ...labelLinks(
+      drawnLinks,
+      input,
+      addObstacles(fixedObstacles, [partitionBoundary?.label]),
+      partitionBoundary?.lines ?? [],
+    ),
     size,
     sizes: slots.sizes,
     replicas,
@@ -74,7 +79,7 @@ export function computeStageLayout(
     clients: slots.clients,
     regions: slots.regions,
     controller,
-    hasClientColumns: slots.clientPlaces === "columns",
+    hasEdgeClients: slots.clientPlaces !== "beside",
     partitionBoundary,
     plannedBoundary: tracePartition?.(plannedGroups, figures, restingLinks, fixedObstacles),
     pathBetween,
@@ -135,8 +140,8 @@ function createPathLookup(
     const isAllowed = (bentPath: LinkPath) =>
       flattenPath(bentPath).every(({ b: { x, y } }) => Math.min(x, y, size.width - x, size.height - y) >= 0) &&
       !(areOnSameSide && withPartitionCrossing(bentPath, partitionLines).partitionFraction !== undefined);
-    // The partition line ignores the links of clients in columns, so it may cross one without blocking its messages.
-    const mayPassBehind = clientPlaces === "columns" && isClient(first) && areOnSameSide;
+    // The partition line ignores the links of clients at the edges, so it may cross one without blocking its messages.
+    const mayPassBehind = clientPlaces !== "beside" && isClient(first) && areOnSameSide;
     const route = routeLink(a, b, otherBoxes, OUTLINE_WIDTH, isAllowed);
     const path = withPartitionCrossing(route, mayPassBehind ? [] : partitionLines);
     return pathCache.set(`${first}-${second}`, path).set(`${second}-${first}`, reversePath(path)).get(name);

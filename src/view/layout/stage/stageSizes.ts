@@ -28,7 +28,7 @@ export const PARTITION_EDGE_WIDTH = 3;
 export const SMALL_CLUSTER_SIZE = 5;
 
 export interface BoxSize extends StageSize {
-  readonly name: "large" | "medium" | "small" | "low" | "compact" | "mini" | "plain" | "dot";
+  readonly name: "large" | "medium" | "small" | "low" | "compact" | "mini" | "micro" | "plain" | "dot";
   readonly headerHeight: number;
   /** 0 in a box that is only a header. */
   readonly footerHeight: number;
@@ -39,19 +39,30 @@ export interface BoxSize extends StageSize {
 
 /** Largest first. A `low` box suits a presentation, and a `compact` box a phone. */
 export const BOX_SIZES: readonly BoxSize[] = [
-  { name: "large", width: 232, height: 190, headerHeight: 32, footerHeight: 26, pileWidth: 26, linkLength: 120 },
+  { name: "large", width: 232, height: 190, headerHeight: 32, footerHeight: 26, pileWidth: 26, linkLength: 116 },
   { name: "medium", width: 188, height: 150, headerHeight: 26, footerHeight: 22, pileWidth: 20, linkLength: 96 },
-  { name: "small", width: 152, height: 118, headerHeight: 22, footerHeight: 20, pileWidth: 16, linkLength: 72 },
-  { name: "low", width: 152, height: 86, headerHeight: 20, footerHeight: 19, pileWidth: 16, linkLength: 72 },
+  { name: "small", width: 152, height: 118, headerHeight: 22, footerHeight: 20, pileWidth: 16, linkLength: 68 },
+  { name: "low", width: 152, height: 86, headerHeight: 20, footerHeight: 19, pileWidth: 16, linkLength: 68 },
   { name: "compact", width: 118, height: 90, headerHeight: 20, footerHeight: 19, pileWidth: 12, linkLength: 56 },
+];
+
+/** The smallest boxes with contents. A `micro` box has a bar in place of its footer. */
+export const TINY_SIZES: readonly BoxSize[] = [
   { name: "mini", width: 88, height: 66, headerHeight: 18, footerHeight: 18, pileWidth: 8, linkLength: 44 },
+  { name: "micro", width: 74, height: 54, headerHeight: 16, footerHeight: 9, pileWidth: 6, linkLength: 36 },
 ];
 
 /** For clusters in which no box with contents fits. A plain box has a name and a term, and a dot only a colour. */
-export const PLAIN_SIZES: readonly BoxSize[] = [
-  { name: "plain", width: 58, height: 36, headerHeight: 36, footerHeight: 0, pileWidth: 0, linkLength: 30 },
-  { name: "dot", width: 16, height: 14, headerHeight: 14, footerHeight: 0, pileWidth: 0, linkLength: 8 },
-];
+const NO_CONTENTS = { footerHeight: 0, pileWidth: 0 };
+export const PLAIN_BOX: BoxSize = {
+  ...NO_CONTENTS,
+  name: "plain",
+  width: 58,
+  height: 36,
+  headerHeight: 36,
+  linkLength: 30,
+};
+export const DOT_BOX: BoxSize = { ...NO_CONTENTS, name: "dot", width: 16, height: 14, headerHeight: 14, linkLength: 8 };
 
 /** What the boxes must show besides their vectors. */
 export interface BoxNeeds {
@@ -82,6 +93,8 @@ export interface StageSizes extends BoxSize {
   readonly showsCellDigits: boolean;
   readonly isFollowing: boolean;
   readonly clientSize: StageSize;
+  /** On a roomy stage, the slot always fits a caption, so that following an item moves nothing. */
+  readonly clientSlotSize: StageSize;
   /** True if a client's box has lines for its last request. */
   readonly hasClientCaption: boolean;
   readonly messageScale: number;
@@ -114,13 +127,22 @@ function allocateRows(height: number, wanted: Omit<BoxRows, "vectors">, isAboutL
   return { copy, index, log, note, vectors: freeHeight >= minVectorHeight ? freeHeight : 0 };
 }
 
-function sizeClient(box: BoxSize, needs: BoxNeeds): Pick<StageSizes, "clientSize" | "hasClientCaption"> {
-  const isRoomy = box.name === "large" || box.name === "medium";
-  if (needs.isFollowing && box.footerHeight > 0)
-    return { clientSize: isRoomy ? { width: 116, height: 58 } : { width: 92, height: 64 }, hasClientCaption: true };
-  if (needs.scope === "all" && isRoomy) return { clientSize: { width: 124, height: 74 }, hasClientCaption: true };
-  const smallSize = { width: box.width >= MIN_WORDY_WIDTH ? 66 : 40, height: 26 };
-  return { clientSize: isRoomy ? { width: 84, height: 40 } : smallSize, hasClientCaption: false };
+type ClientSizes = Pick<StageSizes, "clientSize" | "clientSlotSize" | "hasClientCaption">;
+
+function sizeClient(box: BoxSize, { isFollowing = false, scope }: BoxNeeds): ClientSizes {
+  if (box.name === "large" || box.name === "medium") {
+    const clientSlotSize = scope === "all" ? { width: 116, height: 72 } : { width: 104, height: 58 };
+    const hasClientCaption = isFollowing || scope === "all";
+    return {
+      clientSlotSize,
+      hasClientCaption,
+      clientSize: hasClientCaption ? clientSlotSize : { width: 84, height: 40 },
+    };
+  }
+  const hasClientCaption = isFollowing && box.footerHeight > 0 && box.name !== "micro";
+  const nameSize = { width: box.width >= MIN_WORDY_WIDTH ? 66 : 40, height: 26 };
+  const clientSize = hasClientCaption ? { width: 74, height: 62 } : nameSize;
+  return { clientSize, clientSlotSize: clientSize, hasClientCaption };
 }
 
 export function computeStageSizes(box: BoxSize, needs: BoxNeeds): StageSizes {
@@ -131,10 +153,12 @@ export function computeStageSizes(box: BoxSize, needs: BoxNeeds): StageSizes {
   const [isTerse, hasMarks, isLarge] = [box.width < MIN_WORDY_WIDTH, scope === "all", box.name === "large"];
   const cellWidth = Math.floor(width / LOG_CELLS);
   const cellHeight = Math.max(cellWidth, isAboutLogs || hasMarks ? TEXT_ROW_HEIGHT : 0);
+  // The followed item's label says what is in the log.
+  const wantsLog = hasMarks || (hasLog && (isAboutLogs || isLarge || !isFollowing));
   const wantedRows = {
     copy: isFollowing ? (isLarge ? 30 : 22) : 0,
     index: showsIndex ? INDEX_BAR_HEIGHT + (isLarge || box.name === "medium" ? 2 : 1) * TEXT_ROW_HEIGHT - 2 : 0,
-    log: hasLog || hasMarks ? cellHeight + 6 + (hasLog && hasMarks && !isTerse ? APPLIED_MARK_HEIGHT : 0) : 0,
+    log: wantsLog ? cellHeight + 6 + (hasLog && hasMarks && !isTerse ? APPLIED_MARK_HEIGHT : 0) : 0,
     note: hasMarks ? TEXT_ROW_HEIGHT : 0,
   };
   return {

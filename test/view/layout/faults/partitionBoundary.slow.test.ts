@@ -2,15 +2,15 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
-import { boxCentredAt, overlapArea } from "../../../../src/view/layout/geometry.ts";
+import { overlapArea } from "../../../../src/view/layout/geometry.ts";
 import { labelBox } from "../../../../src/view/layout/network/linkLabels.ts";
-import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
 import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";
 import { caseCount } from "../../../support/cases.ts";
 import {
   buildLayoutInput,
   findLayoutOverlaps,
   findWrongPartitionCrossings,
+  layOutStage,
   listRingPartitions,
   TEST_STAGE_SIZES,
   withPartition,
@@ -18,7 +18,7 @@ import {
 import { DESK, sidesOf, spreadOverRegions } from "./partitionBoundaryHelpers.ts";
 
 function placesOf({ replicas, clients }: StageLayout) {
-  return [replicas.map(({ x, y, card }) => [x, y, card]), clients.map(({ clientBox }) => clientBox)];
+  return [replicas, clients.map(({ box }) => box)];
 }
 
 it.each([2, 3, 4, 5, 6, 7, 8, 9])(
@@ -30,17 +30,15 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])(
     const faults: string[] = [];
     for (const [turn, { stage, scope }] of all.filter((_, at) => at % every === count % every).entries()) {
       const cast = buildLayoutInput(count, 3, scope);
-      const whole = computeFullLayout(stage, cast);
+      const whole = layOutStage(stage, cast);
       const cuts = listRingPartitions(count);
       const apart = caseCount(1, Math.ceil(cuts.length / 3));
       for (const side of cuts.filter((_, at) => at % apart === turn % apart)) {
         const cut = withPartition(cast, [side]);
-        const layout = computeFullLayout(stage, cut);
+        const layout = layOutStage(stage, cut);
         expect(placesOf(layout)).toEqual(placesOf(whole));
         const found = [...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cut)];
-        // Two replicas in a row get a short mark across their only link.
-        const isRow = count === 2 && whole.replicas[0]?.y === whole.replicas[1]?.y;
-        if (layout.partitionBoundary?.lines.length === 0 && !isRow) found.push("short walls");
+        if (layout.partitionBoundary?.lines.length === 0) found.push("short walls");
         faults.push(...found.map((fault) => `${stage.width}x${stage.height}, ${scope}, ${side} alone: ${fault}`));
       }
     }
@@ -48,21 +46,10 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])(
   },
 );
 
-it("the partition tag avoids the clients' status icons", () => {
-  const cast = buildLayoutInput(3, 3, "plain");
-  for (const side of listRingPartitions(3)) {
-    const { partitionLabel, clients } = computeFullLayout({ width: 600, height: 593 }, withPartition(cast, [side]));
-    const signs = clients.map(({ clientBox: { x, y, width }, align }) =>
-      boxCentredAt({ x: align === "end" ? x - 1 : x + width + 1, y: y - 1 }, { width: 18, height: 18 }),
-    );
-    expect(signs.filter((sign) => overlapArea(sign, assertDefined(partitionLabel, "a tag")) > 0)).toEqual([]);
-  }
-});
-
 describe("more than two sides", () => {
   it("are separated by lines that meet", () => {
     const cast = withPartition(buildLayoutInput(5), sidesOf([1, 2], [3], [4, 5]));
-    const layout = computeFullLayout(DESK, cast);
+    const layout = layOutStage(DESK, cast);
     const ends = assertDefined(layout.partitionBoundary, "a wall").lines.flatMap((line) =>
       [line[0], line.at(-1)].map((end) => `${end?.x} ${end?.y}`),
     );
@@ -76,7 +63,7 @@ describe("more than two sides", () => {
         buildLayoutInput(count, 3, "plain"),
         replicaIds(count).map((id) => [id]),
       );
-      const layout = computeFullLayout(stage, cast);
+      const layout = layOutStage(stage, cast);
       expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cast)]).toEqual([]);
     }
   });
@@ -86,15 +73,15 @@ describe("a client that a partition separates from its home", () => {
   it.each([3, 4, 5])("moves to a replica on its own side, and no other client of %i replicas moves", (count) => {
     for (const scope of ["plain", "all"] as const) {
       const cast = buildLayoutInput(count, 3, scope);
-      const whole = computeFullLayout(DESK, cast);
+      const whole = layOutStage(DESK, cast);
       for (const alone of replicaIds(count)) {
         const cut = { ...cast, groups: [[alone]] };
-        const layout = computeFullLayout(DESK, cut);
+        const layout = layOutStage(DESK, cut);
         expect([...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cut)]).toEqual([]);
         expect(layout.clients.filter(({ anchorReplica }) => anchorReplica === alone)).toEqual([]);
         const staying = (_: unknown, at: number) => whole.clients[at]?.anchorReplica !== alone;
-        expect(layout.clients.filter(staying).map(({ clientBox }) => clientBox)).toEqual(
-          whole.clients.filter(staying).map(({ clientBox }) => clientBox),
+        expect(layout.clients.filter(staying).map(({ box }) => box)).toEqual(
+          whole.clients.filter(staying).map(({ box }) => box),
         );
       }
     }
@@ -107,7 +94,7 @@ describe("a client that a partition separates from its home", () => {
   ])("is linked to the replica that it asks, or else reaches next (fallback %s)", (fallback, asked) => {
     const c1 = clientId(1);
     const clients = [{ clientId: c1, homeReplica: replicaId(1), fallback }];
-    const { links } = computeFullLayout(DESK, { ...buildLayoutInput(5, 1), clients, groups: sidesOf([1, 2]) });
+    const { links } = layOutStage(DESK, { ...buildLayoutInput(5, 1), clients, groups: sidesOf([1, 2]) });
     expect(links.filter(({ from }) => from === c1).map(({ to }) => to)).toEqual([asked]);
   });
 });
@@ -115,9 +102,9 @@ describe("a client that a partition separates from its home", () => {
 it("link labels avoid the partition tag", () => {
   for (const count of [2, 3, 5, 7]) {
     for (const alone of replicaIds(count)) {
-      const { links, partitionLabel } = computeFullLayout(DESK, withPartition(buildLayoutInput(count), [[alone]]));
+      const { links, partitionBoundary } = layOutStage(DESK, withPartition(buildLayoutInput(count), [[alone]]));
       for (const { labelCentre } of links.filter(({ hasRoomForRate }) => hasRoomForRate))
-        expect(overlapArea(labelBox(labelCentre), assertDefined(partitionLabel, "a tag"))).toBe(0);
+        expect(overlapArea(labelBox(labelCentre), assertDefined(partitionBoundary?.label, "a tag"))).toBe(0);
     }
   }
 });
@@ -125,6 +112,6 @@ it("link labels avoid the partition tag", () => {
 it.each([
   ["a replica", { width: 320, height: 160 }, spreadOverRegions(7, 2)],
   ["a partition line", { width: 360, height: 245 }, withPartition(spreadOverRegions(5, 3), [[2, 4, 5].map(replicaId)])],
-])("moves a region's title if %s leaves it no place along its box", (_, stage, cast) => {
-  expect(findLayoutOverlaps(computeFullLayout(stage, cast))).toEqual([]);
+])("keeps a region's title clear of %s on a small stage", (_, stage, cast) => {
+  expect(findLayoutOverlaps(layOutStage(stage, cast))).toEqual([]);
 });

@@ -3,6 +3,7 @@
 import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
 import type { RegionRoundTrip } from "../../../../src/model/protocol/network/roundTrips.ts";
+import { orderByRegion } from "../../../../src/view/layout/network/regionBoxes.ts";
 import { buildLayoutInput } from "../../../support/layoutChecks.ts";
 
 export const DESK = { width: 998, height: 754 };
@@ -24,6 +25,7 @@ export function spreadOverRegions(count: number, regionCount: number) {
   }));
   return {
     ...buildLayoutInput(count, 3, "plain"),
+    ring: orderByRegion(ids, regions),
     regions,
     regionRoundTrips: GAPS.filter(({ between }) => between[1] < regionCount),
   };

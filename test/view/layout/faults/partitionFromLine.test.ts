@@ -2,14 +2,17 @@
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { partitionAlongLine, withUndrawnClients } from "../../../../src/view/layout/faults/partitionFromLine.ts";
-import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
 import { c1, c2, r1, r2, r3, r4, r5 } from "../../../support/frames.ts";
+import { layOutStage } from "../../../support/layoutChecks.ts";
 
 const clients = [
   { clientId: c1, homeReplica: r1 },
-  { clientId: c2, homeReplica: r2 },
+  { clientId: c2, homeReplica: r3 },
 ];
-const layout = computeFullLayout({ width: 1124, height: 696 }, { ring: replicaIds(5), clients, groups: [] });
+const layout = layOutStage(
+  { width: 1124, height: 696 },
+  { ring: replicaIds(5), clients, groups: [], scope: "all", hasLog: true },
+);
 
 describe("a line across the stage", () => {
   it("groups replicas and clients by side, with r1's side first", () => {

@@ -2,12 +2,10 @@
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
-import { listFollowingVariants } from "../../../../src/view/layout/following/followingVariants.ts";
 import { findLabelTrack, placeOnTrack } from "../../../../src/view/layout/following/messageLabelPlacement.ts";
 import { type Box, centreOf, distance, overlapArea } from "../../../../src/view/layout/geometry.ts";
 import { isBoxFree } from "../../../../src/view/layout/stage/freeSpace.ts";
-import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
-import { buildLayoutInput, findLayoutOverlaps } from "../../../support/layoutChecks.ts";
+import { buildLayoutInput, findLayoutOverlaps, layOutStage } from "../../../support/layoutChecks.ts";
 
 const DESK = { width: 860, height: 540 };
 const PHONE = { width: 390, height: 335 };
@@ -21,11 +19,10 @@ it.each([
   [3, PHONE],
   [5, PHONE],
 ])("fits %i replicas, their clients and a broadcast in %o", (count, size) => {
-  for (const hasLeader of [true, false]) {
-    const variants = listFollowingVariants("plain", hasLeader);
-    const layout = computeFullLayout(size, { ...buildLayoutInput(count, 3, "plain"), variants });
+  for (const hasLog of [true, false]) {
+    const layout = layOutStage(size, { ...buildLayoutInput(count, 3, "plain"), hasLog, isFollowing: true });
     expect(findLayoutOverlaps(layout)).toEqual([]);
-    expect(layout.clients.filter(({ label, clientId }) => label ?? layout.spareLabels?.get(clientId))).toHaveLength(3);
+    expect([layout.clients.length, layout.sizes.hasClientCaption]).toEqual([3, true]);
     for (const progress of [0, 0.5, 1]) {
       const placed: Box[] = [];
       for (const receiver of layout.replicas.slice(1)) {
@@ -43,9 +40,9 @@ it.each([
 });
 
 it("moves a label steadily towards its receiver", () => {
-  const layout = computeFullLayout(DESK, {
+  const layout = layOutStage(DESK, {
     ...buildLayoutInput(3, 3, "plain"),
-    variants: listFollowingVariants("plain", true),
+    isFollowing: true,
   });
   const path = assertDefined(layout.pathBetween(replicaId(1), replicaId(2)), "a link");
   const track = findLabelTrack(layout, path, LABEL, 1, layout.obstacles);

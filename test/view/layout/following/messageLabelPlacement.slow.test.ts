@@ -5,7 +5,6 @@ import { assertDefined } from "../../../../src/base/assert.ts";
 import { type Address, CONTROLLER, isClient, replicaIds } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
 import { placeController } from "../../../../src/view/layout/controller/controllerPlacement.ts";
-import { listFollowingVariants } from "../../../../src/view/layout/following/followingVariants.ts";
 import { findLabelTrack, placeOnTrack } from "../../../../src/view/layout/following/messageLabelPlacement.ts";
 import {
   type Box,
@@ -16,12 +15,11 @@ import {
   segmentIntersectsBox,
 } from "../../../../src/view/layout/geometry.ts";
 import { flattenPath, type LinkPath, reversePath } from "../../../../src/view/layout/network/linkPaths.ts";
-import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
 import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";
 import type { StageScope, StageSize } from "../../../../src/view/layout/stage/stageSizes.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { c1, r1 } from "../../../support/frameBuilders.ts";
-import { buildLayoutInput, TEST_STAGE_SIZES } from "../../../support/layoutChecks.ts";
+import { buildLayoutInput, layOutStage, TEST_STAGE_SIZES } from "../../../support/layoutChecks.ts";
 
 /** The stage beside the Write panel, in stage units. */
 const SCREENS = [
@@ -44,11 +42,12 @@ function layOut(size: StageSize, scope: StageScope, kind: (typeof KINDS)[number]
     { between: [0, 2], roundTrip: millis(236) },
     { between: [1, 2], roundTrip: millis(187) },
   ] as const;
-  return computeFullLayout(size, {
+  return layOutStage(size, {
     ...buildLayoutInput(count, 3, scope),
-    variants: isFollowing ? listFollowingVariants(scope, kind !== "leaderless") : undefined,
+    isFollowing,
+    hasLog: kind !== "leaderless",
     ...(kind === "controller" && { controller: placeController(size, count) }),
-    ...(kind === "regions" && { regions, regionRoundTrips }),
+    ...(kind === "regions" && { ring: regions.flatMap(({ replicas }) => replicas), regions, regionRoundTrips }),
   });
 }
 
@@ -59,8 +58,7 @@ function measureGap(point: Point, path: LinkPath): number {
 function hits(layout: StageLayout, receiver: Address, start: Point, heading: Point): boolean {
   const ray = { a: start, b: movePoint(start, heading, layout.size.width + layout.size.height) };
   const replica = layout.replicas.find(({ replicaId }) => replicaId === receiver);
-  if (replica !== undefined) return distanceToSegment(replica, ray) <= layout.sizes.outerRadius;
-  const box = layout.clients.find(({ clientId }) => clientId === receiver)?.clientBox ?? layout.controller;
+  const box = replica?.box ?? layout.clients.find(({ clientId }) => clientId === receiver)?.box ?? layout.controller;
   return segmentIntersectsBox(ray, assertDefined(box, "the receiver"));
 }
 
@@ -76,7 +74,7 @@ it("keeps each label nearest to its own link or tethers it there, with its arrow
   });
   const property = fc.property(cases, ({ size, scope, kind, count, isFollowing, width, progresses }) => {
     const layout = layOut(size, scope, kind, count, isFollowing);
-    const drawnLinks = layout.links.filter(({ from }) => !(layout.hasClientColumns && isClient(from)));
+    const drawnLinks = layout.links.filter(({ from }) => !(layout.hasEdgeClients && isClient(from)));
     const ends = [
       ...layout.replicas.map(({ replicaId }) => replicaId),
       ...layout.clients.map(({ clientId }) => clientId),

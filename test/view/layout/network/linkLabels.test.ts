@@ -4,7 +4,7 @@ import { clientIds, isClient, replicaIds } from "../../../../src/base/ids.ts";
 import { inflateBox, overlapArea, segmentIntersectsBox } from "../../../../src/view/layout/geometry.ts";
 import { type LinkLayout, labelBox, selectReadableRates } from "../../../../src/view/layout/network/linkLabels.ts";
 import { flattenPath } from "../../../../src/view/layout/network/linkPaths.ts";
-import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
+import { layOutStage } from "../../../support/layoutChecks.ts";
 
 /** Returns all links, and as `busy` the leader's links followed by the clients'. */
 function busyLinks(width: number, height: number, replicaCount: number, leader: number) {
@@ -12,9 +12,9 @@ function busyLinks(width: number, height: number, replicaCount: number, leader: 
   const clients = clientIds(3).flatMap((clientId, at) =>
     ids.slice(at, at + 1).map((homeReplica) => ({ clientId, homeReplica })),
   );
-  const layout = computeFullLayout({ width, height }, { ring: ids, clients, groups: [], scope: "plain" });
+  const layout = layOutStage({ width, height }, { ring: ids, clients, groups: [], scope: "plain", hasLog: true });
   // The lines of clients in columns are not drawn.
-  const links = layout.links.filter(({ from }) => !(layout.hasClientColumns && isClient(from)));
+  const links = layout.links.filter(({ from }) => !(layout.hasEdgeClients && isClient(from)));
   const led = links.filter(({ from, to }) => !isClient(from) && (from === leader || to === leader));
   return { links, busy: [...led, ...links.filter(({ from }) => isClient(from))] };
 }

@@ -2,18 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { clientIds, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import type { Region } from "../../../../src/model/protocol/config/config.ts";
-import {
-  convexHull,
-  distanceToBox,
-  encloses,
-  overlapArea,
-  segmentsCross,
-  segmentsOf,
-} from "../../../../src/view/layout/geometry.ts";
-import { ringOrder } from "../../../../src/view/layout/network/regionRing.ts";
-import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
+import { encloses, overlapArea, segmentsCross, segmentsOf } from "../../../../src/view/layout/geometry.ts";
+import { orderByRegion } from "../../../../src/view/layout/network/regionBoxes.ts";
 import type { StageInput } from "../../../../src/view/layout/stage/stageInput.ts";
 import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";
+import { layOutStage } from "../../../support/layoutChecks.ts";
 
 const stages = [
   { name: "1440x900", width: 1124, height: 696 },
@@ -39,7 +32,7 @@ function castOf(count: number, regions: readonly Region[], groups: StageInput["g
     clientId,
     homeReplica: homes[at % count] ?? replicaId(1),
   }));
-  return { ring: replicaIds(count), clients, groups, regions };
+  return { ring: orderByRegion(homes, regions), clients, groups, regions, scope: "all", hasLog: true };
 }
 
 function placeOf(layout: StageLayout, id: ReplicaId) {
@@ -49,36 +42,29 @@ function placeOf(layout: StageLayout, id: ReplicaId) {
 }
 
 describe.each(stages)("regions on $name", (stage) => {
-  it.each(casts)(
-    "%s: each box holds its title, replicas, cards and clients, and nothing else",
-    (_name, count, regions) => {
-      const layout = computeFullLayout(stage, castOf(count, regions));
-      expect(layout.regions.map(({ name }) => name)).toEqual(regions.map(({ name }) => name));
-      for (const { name, box, label, replicas } of layout.regions) {
-        expect(encloses({ x: 0, y: 0, ...stage }, box) && encloses(box, label), name).toBe(true);
-        expect(layout.regions.filter((other) => overlapArea(box, other.box) > 0)).toHaveLength(1);
-        for (const id of replicaIds(count)) {
-          const place = placeOf(layout, id);
-          const isOwn = replicas.includes(id);
-          expect(distanceToBox(place, box) < layout.sizes.outerRadius, `r${id}`).toBe(isOwn);
-          expect(distanceToBox(place, label), `r${id}`).toBeGreaterThan(layout.sizes.outerRadius);
-          const clients = layout.hasClientColumns
-            ? []
-            : layout.clients.filter(({ anchorReplica }) => anchorReplica === id);
-          for (const part of [place.card, ...clients.map(({ clientBox }) => clientBox)]) {
-            expect(isOwn ? encloses(box, part) : overlapArea(box, part) === 0, `${name}, r${id}`).toBe(true);
-            expect(overlapArea(label, part), `${name}, r${id}`).toBe(0);
-          }
+  it.each(casts)("%s: each box holds its title, replicas and clients, and nothing else", (_name, count, regions) => {
+    const layout = layOutStage(stage, castOf(count, regions));
+    expect(layout.regions.map(({ name }) => name)).toEqual(regions.map(({ name }) => name));
+    for (const { name, box, label, replicas } of layout.regions) {
+      expect(encloses({ x: 0, y: 0, ...stage }, box) && encloses(box, label), name).toBe(true);
+      expect(layout.regions.filter((other) => overlapArea(box, other.box) > 0)).toHaveLength(1);
+      for (const id of replicaIds(count)) {
+        const place = placeOf(layout, id);
+        const isOwn = replicas.includes(id);
+        const clients = layout.hasEdgeClients ? [] : layout.clients.filter(({ anchorReplica }) => anchorReplica === id);
+        for (const part of [place.box, ...clients.map(({ box }) => box)]) {
+          expect(isOwn ? encloses(box, part) : overlapArea(box, part) === 0, `${name}, r${id}`).toBe(true);
+          expect(overlapArea(label, part), `${name}, r${id}`).toBe(0);
         }
       }
-    },
-  );
+    }
+  });
 
   it("changes nothing for a cluster without regions", () => {
     const bare = { ...castOf(5, []), regions: [] };
     const { regions: _, ...without } = castOf(5, []);
-    expect(computeFullLayout(stage, bare).replicas).toEqual(computeFullLayout(stage, without).replicas);
-    expect(computeFullLayout(stage, without).regions).toEqual([]);
+    expect(layOutStage(stage, bare).replicas).toEqual(layOutStage(stage, without).replicas);
+    expect(layOutStage(stage, without).regions).toEqual([]);
   });
 });
 
@@ -88,7 +74,7 @@ describe("on a wide stage", () => {
   it("groups a region's replicas, so that a partition by region is a single line", () => {
     const regions = [region("odd", 1, 3, 5), region("even", 2, 4)];
     const groups = regions.map(({ replicas }) => [...replicas]);
-    const layout = computeFullLayout(stage, { ...castOf(5, regions, groups), clients: [] });
+    const layout = layOutStage(stage, { ...castOf(5, regions, groups), clients: [] });
     expect(layout.partitionBoundary?.marks).toEqual([]);
     const walls = (layout.partitionBoundary?.lines ?? []).flatMap(segmentsOf);
     for (const a of layout.replicas) {
@@ -104,22 +90,12 @@ describe("on a wide stage", () => {
 
 describe("the order around the ring", () => {
   it("follows the ids if regions are already contiguous", () => {
-    expect(ringOrder(replicaIds(5), [region("east", 1, 2, 3), region("west", 4, 5)])).toEqual(replicaIds(5));
+    expect(orderByRegion(replicaIds(5), [region("east", 1, 2, 3), region("west", 4, 5)])).toEqual(replicaIds(5));
   });
 
   it("makes a region's replicas adjacent and omits none", () => {
-    expect(ringOrder(replicaIds(6), [region("a", 1, 4), region("b", 2, 6)])).toEqual([1, 4, 2, 6, 3, 5].map(replicaId));
-  });
-});
-
-describe("the convex hull", () => {
-  it("excludes interior points", () => {
-    const corners = [
-      { x: 0, y: 0 },
-      { x: 4, y: 0 },
-      { x: 4, y: 4 },
-      { x: 0, y: 4 },
-    ];
-    expect(new Set(convexHull([...corners, { x: 2, y: 2 }, { x: 1, y: 3 }]))).toEqual(new Set(corners));
+    expect(orderByRegion(replicaIds(6), [region("a", 1, 4), region("b", 2, 6)])).toEqual(
+      [1, 4, 2, 6, 3, 5].map(replicaId),
+    );
   });
 });

@@ -118,6 +118,7 @@ interface ClientView {
 /** The width that "client c1" needs, and the height below which a box in a column has no name. */
 const MIN_FULL_NAME_WIDTH = 64;
 const MIN_NAME_HEIGHT = 15;
+const MIN_CAPTION_HEIGHT = 40;
 /** The widest margin around a box that also reacts to touch. */
 const MAX_TOUCH_MARGIN = 7;
 /** Throttles text changes so that they can be read. */
@@ -144,21 +145,21 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   let isBrief = false;
   let textUpdatedAt = Number.NEGATIVE_INFINITY;
 
-  const applyLayout = ({ box }: ClientLayout, { size, sizes, hasClientColumns }: StageLayout) => {
+  const applyLayout = ({ box }: ClientLayout, { size, sizes, hasEdgeClients }: StageLayout) => {
     // The position is a transform, so that a client moves smoothly to its new side when a partition separates it from
     // its home.
     writeStyle(element, "transform", `translate(${Math.round(box.x)}px, ${Math.round(box.y)}px)`);
-    writeStyle(element, "--touch", `${hasClientColumns ? 0 : MAX_TOUCH_MARGIN}px`);
+    writeStyle(element, "--touch", `${hasEdgeClients ? 0 : MAX_TOUCH_MARGIN}px`);
     writeBox(element, { width: box.width, height: box.height });
     isPlainDetail = sizes.scope !== "all";
-    isBrief = hasClientColumns || !sizes.hasClientCaption;
+    isBrief = !sizes.hasClientCaption || box.height < MIN_CAPTION_HEIGHT;
     textUpdatedAt = Number.NEGATIVE_INFINITY;
     writeAttributes(element, {
       "data-words": isBrief ? "asked" : sizes.isFollowing ? "followed" : "always",
       // A caption that appears on demand extends towards the middle of the stage.
       "data-above": box.y > size.height / 2 ? "" : undefined,
       "data-align": box.x > size.width / 2 ? "end" : "start",
-      "data-small": box.height < 40 ? "" : undefined,
+      "data-small": box.height < MIN_CAPTION_HEIGHT ? "" : undefined,
     });
     setVisible(name, box.height >= MIN_NAME_HEIGHT);
     writeText(name, box.width >= MIN_FULL_NAME_WIDTH ? formatClientName(clientId) : displayName(clientId));

@@ -230,7 +230,7 @@ export class ClusterFigure {
     this.#labelledLinks.clear();
     this.#linkLabels = [];
     writeAttribute(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
-    writeAttribute(this.#surface, "data-crowd", layout.hasClientColumns ? "" : undefined);
+    writeAttribute(this.#surface, "data-crowd", layout.hasEdgeClients ? "" : undefined);
     writeAttribute(this.#surface, "data-dense", layout.replicas.length > SMALL_CLUSTER_SIZE ? "" : undefined);
     this.#links.update(layout.links).each((figure, link) => figure.applyLayout(link, view.isTouch));
     this.#clients.update(layout.clients).each((figure, client) => figure.applyLayout(client, layout));

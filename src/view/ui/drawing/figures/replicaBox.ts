@@ -118,7 +118,11 @@ export function createReplicaBox(parent: Element, replicaId: ReplicaId) {
     sizes = next;
     lastTextUpdate = undefined;
     writeBox(element, box);
-    writeAttributes(element, { "data-size": next.name, "data-terse": next.isTerse ? "" : undefined });
+    writeAttributes(element, {
+      "data-size": next.name,
+      "data-terse": next.isTerse ? "" : undefined,
+      "data-follows": next.isFollowing ? "" : undefined,
+    });
     writeBox(header, { height: headerHeight });
     writeBox(strip, { y: headerHeight });
     writeBox(canvas, { ...area, height: rows.vectors });
@@ -141,14 +145,21 @@ export function createReplicaBox(parent: Element, replicaId: ReplicaId) {
       ({ kind: "fault", width: 16, height: 16, filled: "", hollow: FAULT_ICONS[fault.kind], isCentred: true } as const);
     const notesHeight = area.height - rows.copy - rows.log - rows.index - rows.note;
     const hasNotes = notesHeight >= (rows.vectors > 0 ? MIN_NOTES_HEIGHT : MIN_NOTES_HEIGHT / 2);
-    // A narrow header leaves an unusual role to the footer, and so do notes that have no space.
-    const footerRole = isTerse && view.role !== "follower" && view.look !== "candidate" ? view.role : "";
+    // A narrow header with a term leaves the role to the footer, unless the box's shape or its votes already show it.
+    const hasHeaderRole = !isTerse || view.term === undefined;
+    const isObvious =
+      view.role === "follower" || view.look === "candidate" || (view.role === "down" && view.lag?.isLong);
     writeText(name, view.name);
-    role.setText([{ text: isTerse ? "" : view.role }, { text: "", icons: faultIcon }]);
+    role.setText([{ text: hasHeaderRole ? view.role : "" }, { text: "", icons: faultIcon }]);
     writeText(term, view.term === undefined ? "" : `${isTerse && view.term >= LONG_TERM ? "" : "term "}${view.term}`);
-    notes.setText(hasNotes ? [...view.notes, ...listFaultSpans(view.faults)] : []);
+    notes.setText([...view.notes, ...listFaultSpans(view.faults)]);
+    writeAttribute(notes.element, "data-folded", hasNotes ? undefined : "");
     details.setText(rows.note > 0 ? view.details : []);
-    footerLine.setText([{ text: footerRole }, ...(hasNotes ? [] : view.notes), ...view.footer]);
+    footerLine.setText([
+      { text: hasHeaderRole || isObvious ? "" : view.role },
+      ...(hasNotes ? [] : view.notes),
+      ...view.footer,
+    ]);
     drawLag(view.lag);
     pile.draw(view.queue);
   };

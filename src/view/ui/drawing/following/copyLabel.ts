@@ -37,8 +37,8 @@ const MIN_LABEL_HEIGHT = 38;
 const TEXT_SIZES: Partial<Record<StageSizes["name"], number>> = { large: 20, medium: 17, small: 15 };
 
 /** Long values first lose their icons, and then shrink. Returns false if the text ends up too small. */
-function fitContent(content: HTMLElement, { body, rows, name }: StageSizes): boolean {
-  const { width } = body;
+function fitContent(content: HTMLElement, { body, rows, name, width: boxWidth }: StageSizes): boolean {
+  const width = name === "mini" || name === "micro" ? boxWidth - body.x - 2 : body.width;
   const height = Math.max(MIN_LABEL_HEIGHT, body.height - rows.log - rows.index - rows.note);
   const textSize = TEXT_SIZES[name] ?? SMALL_TEXT_SIZE;
   writeStyle(content, "font-size", `${textSize}px`);

@@ -1,7 +1,7 @@
 /** Marks a write conflict on the stage. */
 
 import { placeTag } from "../../../../layout/faults/tagPlacement.ts";
-import { interpolatePoint } from "../../../../layout/geometry.ts";
+import { midpoint, pointsAlong } from "../../../../layout/geometry.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { findRecentConflict, formatConflictLabel } from "../../../../narration/leaderless/conflictText.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
@@ -12,6 +12,7 @@ import { performAction } from "../../../shared/actions/performAction.ts";
 import { useServices, useViewState } from "../../../shared/hooks/appContext.ts";
 import "./conflictTag.css";
 
+const TAG_STEP = 8;
 /** The largest comes first. */
 const CONFLICT_TAG_SIZES = {
   sentence: { width: 204, height: 34 },
@@ -28,8 +29,8 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
   const cluster = useViewState(({ config }) => config?.cluster);
   const [a, b] =
     conflict?.texts.map(({ writer }) => layout.replicas.find(({ replicaId }) => replicaId === writer)) ?? [];
-  const halves = a && b ? [a, b].map((end) => [interpolatePoint(a, b, 0.5), end]) : [];
-  const box = placeTag(halves, layout.obstacles, Object.values(CONFLICT_TAG_SIZES));
+  const points = a && b ? [a, b].flatMap((end) => pointsAlong([midpoint(a, b), end], TAG_STEP)) : [];
+  const box = placeTag(points, layout.obstacles, Object.values(CONFLICT_TAG_SIZES));
   if (conflict === undefined || cluster === undefined || box === undefined) return null;
   const [first, rest] = formatConflictLabel(conflict);
   const hasSentence = box.width >= CONFLICT_TAG_SIZES.sentence.width;

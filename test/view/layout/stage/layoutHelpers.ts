@@ -1,4 +1,4 @@
-// Shared by fitToViewport.test.ts and fitToViewport.slow.test.ts.
+// Shared by the tests of the stage layout.
 
 import { assertDefined } from "../../../../src/base/assert.ts";
 import { LATENCY_STEPS } from "../../../../src/view/layout/network/latencySteps.ts";

@@ -1,4 +1,4 @@
-// Shared by regionMap.test.ts and regionMap.slow.test.ts.
+// Shared by the tests that need a cluster in distant regions.
 
 import { clientIds, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
@@ -36,7 +36,7 @@ export function castOf(
     clientId,
     homeReplica: replicaId((at % replicaCount) + 1),
   }));
-  return { ring: ids, clients, groups: [], regions, regionRoundTrips };
+  return { ring: ids, clients, groups: [], scope: "plain", hasLog: true, regions, regionRoundTrips };
 }
 
 export const measured: readonly (readonly [string, RegionSetup])[] = [
