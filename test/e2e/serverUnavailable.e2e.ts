@@ -34,9 +34,9 @@ async function blockLazyChunks(page: Page): Promise<() => Promise<void>> {
   return () => page.unroute(parts);
 }
 
-/** Blocks the workers' lazy chunk until the returned function is called. */
+/** Blocks the workers' lazy chunks until the returned function is called. */
 async function blockWorkerChunk(page: Page): Promise<() => Promise<void>> {
-  const parts = /assets\/rest-.*\.js$/;
+  const parts = /assets\/(rest|queries)-.*\.js$/;
   await page.route(parts, (route) =>
     route.request().headers().referer?.includes("/runWorker-") === true ? route.abort() : route.continue(),
   );

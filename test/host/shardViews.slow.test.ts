@@ -6,6 +6,7 @@ import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
+import { INITIAL_HOLDINGS_CURSOR } from "../../src/model/protocol/replication/replicaContents.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
@@ -142,6 +143,28 @@ it("shows the selected shard in a preview", async () => {
   await session.showPreview("same");
   expect(await session.pull()).toMatchObject({ preview: "same", counters, sharded: { selectedShard: 2 } });
   expect((await session.query("chronicle", span)).events).toEqual(own.events);
+});
+
+it("gives the stage the items of the selected shard, and those of a preview", async () => {
+  const session = await play({}, 4);
+  let cursor = INITIAL_HOLDINGS_CURSOR;
+  const listNewIds = async () => {
+    const points = await session.query("points", { cursor, hidesLosses: false });
+    cursor = points.cursor;
+    return { at: points.at, ids: points.updates.ids };
+  };
+  const firstShard = await listNewIds();
+  await session.showShard(2);
+  const thirdShard = await listNewIds();
+  expect(thirdShard.ids).not.toEqual([]);
+  expect(thirdShard.ids.filter((id) => firstShard.ids.includes(id))).toEqual([]);
+  await session.preparePreview("earlier", (await session.inputs()).inputs, seconds(1));
+  await session.showPreview("earlier");
+  const preview = await listNewIds();
+  expect(preview.at).toBeLessThanOrEqual(seconds(1));
+  expect(preview.ids[0]).toBe(thirdShard.ids[0]);
+  await session.showPreview(undefined);
+  expect(await listNewIds()).toEqual(thirdShard);
 });
 
 it("finds the same writes in many short replays as in one", async () => {
