@@ -117,28 +117,28 @@ const readFooter = (parts: ReplicaParts, options?: BoxOptions) => readPart(drawB
 
 describe("the pile and the bar", () => {
   /** The drawn height of the pile, as a share of the space below its count. */
-  function measurePile(queueDepth: number, size: BoxSize["name"]): number {
+  function measurePile(queueDepth: number, size: BoxSize["name"], extraPixels = 0): number {
     const box = drawBox({ queueDepth }, { size });
     const height = Number(inside(box, ".stage-pile svg").getAttribute("height"));
     const top = /^M1 ([\d.]+)/.exec(inside(box, ".stage-slabs").getAttribute("d") ?? "")?.[1];
-    return top === undefined ? 0 : (height - Number(top)) / (height - 14);
+    return top === undefined ? 0 : (height - Number(top) + extraPixels) / (height - 14);
   }
 
   const measureBar = (box: Element) => Number.parseFloat(inside(box, ".stage-lag-bar").style.width);
   const pairsOf = (max: number) => fc.tuple(fc.nat(max), fc.nat(max)).map((pair) => pair.toSorted((a, b) => a - b));
   const anySize = fc.constantFrom(...SIZE_NAMES);
 
-  it("never draws a longer queue as a lower pile, even in a box of another size", () => {
+  it("never draws a longer queue as a lower pile, even in a box of another size", async () => {
     const depths = fc.oneof(pairsOf(30), pairsOf(1_500));
     const property = fc.property(depths, anySize, anySize, ([short = 0, long = 0], size, otherSize) => {
       expect(measurePile(long, size)).toBeGreaterThanOrEqual(measurePile(short, size));
-      // Coordinates are rounded to a tenth of a pixel.
-      expect(measurePile(long, otherSize)).toBeGreaterThanOrEqual(measurePile(short, size) - 0.005);
+      // The padding of a single slab takes up to a pixel.
+      expect(measurePile(long, otherSize, 1)).toBeGreaterThanOrEqual(measurePile(short, size));
     });
-    fc.assert(property, { seed: 161, numRuns: 60 });
+    await fc.assert(property, { seed: 161, numRuns: 60 });
   });
 
-  it("never draws a longer lag as a shorter bar, on any kind of replica", () => {
+  it("never draws a longer lag as a shorter bar, on any kind of replica", async () => {
     const lags = fc.oneof(pairsOf(millis(100)), pairsOf(seconds(15)));
     const property = fc.property(lags, anySize, anySize, ([short = 0, long = 0], size, otherSize) => {
       const shortBar = measureBar(drawBox({ lag: micros(short) }, { size }));
@@ -147,7 +147,7 @@ describe("the pile and the bar", () => {
         shortBar,
       );
     });
-    fc.assert(property, { seed: 161, numRuns: 60 });
+    await fc.assert(property, { seed: 161, numRuns: 60 });
   });
 
   it.each(SIZE_NAMES)("grows from empty until 1,000 writes and 10 s fill a %s box", (size) => {

@@ -28,6 +28,10 @@ type LabelsByName = ReadonlyMap<string, readonly string[]>;
 /** Returns an element's visible words, ignoring numbers and ids. */
 function wordsIn(node: Node): readonly string[] {
   if (node instanceof Element && node.matches("[hidden], [display=none], .sr-only")) return [];
+  // Every follower has a pile and a lag, and is normally in sync. Only a filled pile or a long lag is a clue.
+  if (node instanceof Element && node.matches(".stage-pile")) return /\d/.test(node.textContent) ? ["queue"] : [];
+  if (node instanceof Text && /^(lag \d|in sync$)/.test(node.data) && !node.parentElement?.matches(".stage-long-lag"))
+    return [];
   if (node instanceof Text) return node.data.match(/\b[a-z]{3,}\b/g) ?? [];
   return [...node.childNodes].flatMap(wordsIn);
 }

@@ -106,7 +106,7 @@ describe("a replica on the stage", () => {
     await renderStage({ frame: partitionOfFive });
     const stale = figure(/^replica r1, old leader, term 4, 7 acknowledged writes will be rolled back$/);
     expect(readPart(stale, "header")).toEqual(["r1", "old leader", "term 4"]);
-    expect(readPart(stale, "note-list")).toEqual(["7 lost"]);
+    expect(readPart(stale, "note-list")).toEqual(["7 at risk"]);
     expect(figure(/^replica r4, leader, term 5$/)).toBeInTheDocument();
   });
 
