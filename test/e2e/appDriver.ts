@@ -157,8 +157,8 @@ export async function readReplicaLabel(figure: Locator): Promise<ReplicaLabel> {
   return { name: match[1] ?? "", term: Number(match[2]) };
 }
 
-/** A number on a replica's card: "commit", say. */
-export async function readCardValue(figure: Locator, what: "commit" | "vectors"): Promise<number> {
+/** A number in a replica's box: "commit", say. */
+export async function readBoxValue(figure: Locator, what: "commit" | "vectors"): Promise<number> {
   const text = (await figure.textContent()) ?? "";
   const match = what === "commit" ? /commit ([\d,]+)/.exec(text) : /([\d,]+) vectors/.exec(text);
   return match === null ? Number.NaN : Number(match[1]?.replace(",", ""));

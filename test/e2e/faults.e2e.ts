@@ -13,7 +13,7 @@ import {
   openPanel,
   partitionNetwork,
   play,
-  readCardValue,
+  readBoxValue,
   readReplicaLabel,
   readSettledState,
   receipt,
@@ -53,7 +53,7 @@ test("a leader killed by shortcut restarts and catches up from its disk", async 
   await expect(back).toBeVisible();
   await expect(back).toContainText("up to date");
   await readSettledState(page);
-  const [ofBack, ofLeader] = [await readCardValue(back, "vectors"), await readCardValue(leader(page), "vectors")];
+  const [ofBack, ofLeader] = [await readBoxValue(back, "vectors"), await readBoxValue(leader(page), "vectors")];
   expect(Math.abs(ofBack - ofLeader)).toBeLessThan(5);
   await expect((await events(page)).filter({ hasText: /r1.*follows/ }).first()).toBeVisible();
 });
@@ -88,21 +88,21 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   await close.click();
   await readSettledState(page);
   // By now r1 has stored everything that was replicated before the partition.
-  const committed = await readCardValue(minority, "commit");
+  const committed = await readBoxValue(minority, "commit");
 
   await seekAndWait(page, 6);
   await expect(leader(page)).toHaveCount(1);
   await expect(replica(page, "r1", "old leader, term 1")).toBeVisible();
   // The other clients can reach the new leader.
   await expect(headline(page)).toContainText("r1's client must wait");
-  const majority = await readCardValue(leader(page), "commit");
+  const majority = await readBoxValue(leader(page), "commit");
   await seekAndWait(page, 10);
   await expect(headline(page)).toContainText("r1's client must wait");
-  await expect.poll(() => readCardValue(leader(page), "commit")).toBeGreaterThan(majority);
+  await expect.poll(() => readBoxValue(leader(page), "commit")).toBeGreaterThan(majority);
   await openPanel(page, "Write");
   await expect(receipt(page, "€29.90")).toContainText("outcome unknown to its client");
   await close.click();
-  expect(await readCardValue(minority, "commit")).toBe(committed);
+  expect(await readBoxValue(minority, "commit")).toBe(committed);
 
   await healPartitionButton(page).click();
   await expect(healPartitionButton(page)).toHaveCount(0);

@@ -9,7 +9,7 @@ import {
   leader,
   openApp,
   pause,
-  readCardValue,
+  readBoxValue,
   readReplicaLabel,
   readSettledState,
   replica,
@@ -48,7 +48,7 @@ test("opens a running cluster with one worker per replica, without errors or thi
   await expect(leader(page)).toHaveCount(1);
   expect(await readReplicaLabel(leader(page))).toEqual({ name: "r1", term: 1 });
   await expect(replica(page, "r[23]", /follower of r1, term 1/)).toHaveCount(2);
-  for (const figure of await replicas(page).all()) expect(await readCardValue(figure, "vectors")).toBeGreaterThan(230);
+  for (const figure of await replicas(page).all()) expect(await readBoxValue(figure, "vectors")).toBeGreaterThan(230);
   await expect(headline(page)).toContainText("Three replicas hold the same vectors");
   expect(await counter(page, "acknowledged")).toBeGreaterThan(10);
   expect(await counter(page, "lost")).toBe(0);

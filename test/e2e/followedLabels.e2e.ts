@@ -5,7 +5,7 @@ import { seconds } from "../../src/base/units.ts";
 import { linkFragment } from "../../src/data/link/link.ts";
 import { SLOW_RATE } from "../../src/view/layout/timeline/playbackSpeeds.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { chooseFromMainMenu, createPausedLink, disableFullscreen, dismiss, isBlank, openLink } from "./appDriver.ts";
+import { chooseFromMainMenu, disableFullscreen, dismiss, isBlank, openLink } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 const DESK = { width: 1280, height: 720 };
@@ -70,20 +70,17 @@ async function openWrite(
   await expect(page.locator(".message-label")).toHaveCount(1);
 }
 
-/** Unlike `findLayoutProblems`, this treats a replica as a disc, because a label may enter the corners of its box. */
+/** A replica's own label lies in its box, but every other label must stay clear of the box. */
 function findOverlaps(stage: Element): readonly string[] {
   const TOLERANCE_PX = 1.5;
   const LABELS = ".copy-value, .copy-note, .message-label, .stage-client-words > span";
   const OTHERS =
-    ".stage-body, .stage-client, .stage-controller, .stage-tag, .stage-log > svg, .stage-words > :first-child";
+    ".stage-replica, .stage-client, .stage-controller, .stage-tag, .stage-log, .stage-header, .stage-footer";
   const listShown = (selector: string): readonly Element[] =>
     [...stage.querySelectorAll(selector)].filter((one) => one.getBoundingClientRect().width > 0);
   const overlaps = (a: DOMRect, other: Element): boolean => {
     const b = other.getBoundingClientRect();
-    const radius = other.matches(".stage-body") ? b.width / 2 : 0;
-    const [x, y] = [Math.max(a.left - b.right, b.left - a.right), Math.max(a.top - b.bottom, b.top - a.bottom)];
-    const gap = radius > 0 ? Math.hypot(Math.max(0, x + radius), Math.max(0, y + radius)) - radius : Math.max(x, y);
-    return gap < -TOLERANCE_PX;
+    return Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) < -TOLERANCE_PX;
   };
   const edge = stage.getBoundingClientRect();
   return listShown(LABELS).flatMap((label) => {
@@ -95,7 +92,7 @@ function findOverlaps(stage: Element): readonly string[] {
       box.bottom - edge.bottom,
     );
     if (outside > TOLERANCE_PX) return [`"${label.textContent}" leaves the stage`];
-    const covered = listShown(`${LABELS}, ${OTHERS}`).filter((other) => other !== label && overlaps(box, other));
+    const covered = listShown(`${LABELS}, ${OTHERS}`).filter((other) => !other.contains(label) && overlaps(box, other));
     return covered.map(
       (other) => `"${label.textContent}" covers ${other.getAttribute("class")} "${other.textContent}"`,
     );
@@ -104,7 +101,7 @@ function findOverlaps(stage: Element): readonly string[] {
 
 function readPlaces(page: Page): Promise<readonly string[]> {
   return page
-    .locator(".copy-label")
+    .locator(".stage-replica")
     .evaluateAll((labels) =>
       labels.map((label) => `${label.getBoundingClientRect().x} ${label.getBoundingClientRect().y}`),
     );
@@ -148,7 +145,7 @@ for (const count of [3, 5])
       await expect(page.locator(".message-label")).toHaveCount(2);
       while ((await page.locator(".copy-group").count()) < 2 * count) await stepForward(page);
       if (size === DESK) await chooseFromMainMenu(page, /^Present/);
-      const label = page.locator(".copy-content").first();
+      const label = page.locator(".copy-label").first();
       await expect(label).toContainText(
         count === 3 && size === DESK ? /r\d:1,saw nothing.*r\d:1,saw nothing/ : /r\d:1.*r\d:1/,
       );
@@ -183,22 +180,4 @@ test("an exported image has the labels", async ({ sharedPage: page }) => {
   await page.getByRole("button", { name: "Image (SVG)" }).click();
   const svg = readFileSync(await (await downloading).path(), "utf8");
   for (const text of ["€129.90", "in its log", "waits for"]) expect(svg).toContain(text);
-});
-
-test("a single square stays beside a replica whose card is on its left", async ({ page }) => {
-  const actions = [PARTITION, { at: "2s", do: "write", id: "p-001", draft: 1 }];
-  const inputs = compileInputs({ cluster: { ...LEADERLESS, replicas: 5 }, workload: { clients: 3 }, actions });
-  await page.setViewportSize(DESK);
-  await page.goto(`./#${createPausedLink(inputs, seconds(5))}`);
-  const cards = page.locator(".stage-card[data-align=end]");
-  await expect(cards.locator(".stage-badge").first()).toBeVisible();
-  const gaps = await cards
-    .locator(".stage-log > svg, .stage-badge")
-    .evaluateAll((parts) =>
-      parts.map(
-        (part) =>
-          (part.closest(".stage-card")?.getBoundingClientRect().right ?? Infinity) - part.getBoundingClientRect().right,
-      ),
-    );
-  expect(Math.max(...gaps)).toBeLessThan(10);
 });

@@ -18,7 +18,7 @@ import {
   openPaused,
   openRanks,
   openSettings,
-  readCardValue,
+  readBoxValue,
   readSettledState,
   replica,
   replicas,
@@ -84,7 +84,7 @@ test("a JSON Lines file loads on every replica, can be searched by item, and res
   await openPaused(page);
   await load(page, jsonLines);
   for (const name of ["r1", "r2", "r3"])
-    await expect.poll(() => readCardValue(replica(page, name), "vectors")).toBeGreaterThan(80);
+    await expect.poll(() => readBoxValue(replica(page, name), "vectors")).toBeGreaterThan(80);
   await expect(page.getByText(/the model that produced these vectors/)).toBeVisible();
   const table = await searchLike(page, "東京 2");
   await expect(table.getByRole("row", { name: /東京 2 / })).toBeVisible();
@@ -109,7 +109,7 @@ test("a compressed NumPy archive is unpacked in the browser", async ({ page }) =
   const { name, bytes } = npz({ vectors: numpy.buffer }, true);
   await openPaused(page);
   await load(page, { ...numpy, name, buffer: Buffer.from(bytes) });
-  await expect.poll(() => readCardValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
+  await expect.poll(() => readBoxValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
 });
 
 test("a NumPy file starts a run that undo restores after switching data sets", {
@@ -117,14 +117,14 @@ test("a NumPy file starts a run that undo restores after switching data sets", {
 }, async ({ page }) => {
   await openPaused(page);
   await load(page, numpy);
-  await expect.poll(() => readCardValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
+  await expect.poll(() => readBoxValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
   await searchLike(page, "17");
   const settings = await openSettings(page, "Run");
   await settings.getByLabel("Dataset").selectOption("products");
   await page.getByRole("button", { name: "Start new run" }).click();
-  await expect.poll(() => readCardValue(replica(page, "r1"), "vectors")).toBeLessThan(245);
+  await expect.poll(() => readBoxValue(replica(page, "r1"), "vectors")).toBeLessThan(245);
   await page.getByRole("button", { name: "Undo" }).first().click();
-  await expect.poll(() => readCardValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
+  await expect.poll(() => readBoxValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
   await expect(settings.getByLabel("Dataset").locator("option:checked")).toHaveText("vectors.npy");
 });
 
@@ -147,7 +147,7 @@ test.describe("with the spare worker", () => {
     await expect(dialog).toHaveCount(0);
     await waitVirtualSeconds(page, 0.02);
     await expect(replicas(page)).toHaveCount(3);
-    expect(await readCardValue(replica(page, "r1"), "vectors")).toBeGreaterThan(230);
+    expect(await readBoxValue(replica(page, "r1"), "vectors")).toBeGreaterThan(230);
     expect(page.workers()).toHaveLength(workers);
   });
 
@@ -191,7 +191,7 @@ test("a file can be dropped on the page or named in the URL", { tag: "@long" }, 
     await expect(dialog.getByText("vectors.npy, 39 kB")).toBeVisible(SINGLE_ATTEMPT);
   }).toPass();
   await dialog.getByRole("button", { name: "Start the run" }).click();
-  await expect.poll(() => readCardValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
+  await expect.poll(() => readBoxValue(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
 });
 
 test("a shared link asks for its vector file, rejects a different file, and matches the CLI's hash", {
@@ -242,7 +242,7 @@ test("dismissing the request for a missing file opens the default run", { tag: "
   await expect(other.getByRole("dialog", { name: "A file is missing" })).toBeVisible();
   await other.keyboard.press("Escape");
   await other.keyboard.press("i");
-  await expect.poll(() => readCardValue(replica(other, "r1"), "vectors")).toBeGreaterThan(230);
+  await expect.poll(() => readBoxValue(replica(other, "r1"), "vectors")).toBeGreaterThan(230);
   await waitVirtualSeconds(other, 0.02);
 });
 

@@ -20,7 +20,7 @@ test("a rebuild and a pending refresh fit their cards, and the headline skips to
   await page.goto(`./#${createPausedLink(compileInputs(REBUILDING), seconds(4.5))}`);
   await dismiss(page, "Opened a shared run");
   await expect(headline(page)).toContainText("r2 is rebuilding its index");
-  await expect(replica(page, "r1")).toHaveAccessibleName(/1 write stored, searchable in 0\.5 s$/);
+  await expect(replica(page, "r1")).toHaveAccessibleName(/1 write stored, searchable in 0\.5 s/);
   for (const [width, height] of [
     [390, 844],
     [1280, 720],
@@ -30,8 +30,8 @@ test("a rebuild and a pending refresh fit their cards, and the headline skips to
     const measureOverhang = () =>
       page.locator(".index-figure :is(.index-bar, .index-words > span):visible").evaluateAll((parts) => {
         const overhangs = parts.map((part) => {
-          const [box, card] = [part.getBoundingClientRect(), part.closest(".stage-card")?.getBoundingClientRect()];
-          return card ? Math.max(card.left - box.left, box.right - card.right, box.bottom - card.bottom) : Infinity;
+          const [box, outer] = [part.getBoundingClientRect(), part.closest(".stage-replica")?.getBoundingClientRect()];
+          return outer ? Math.max(outer.left - box.left, box.right - outer.right, box.bottom - outer.bottom) : Infinity;
         });
         return Math.max(...overhangs);
       });

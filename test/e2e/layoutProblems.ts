@@ -26,10 +26,14 @@ const PAGE_REGIONS = [
 /** Elements that must not overlap each other. */
 const PARTS = [
   PAGE_REGIONS,
-  ".stage-body",
+  ".stage-replica",
+  ".stage-controller",
+  ".stage-timeout",
+  ".stage-region-title",
   ".stage-client",
-  ".stage-fault",
-  ".stage-card .stage-words > span",
+  ".stage-name",
+  ".stage-term",
+  ".stage-words > span",
   ".stage-strip",
   ".stage-items",
 ].join(", ");
@@ -55,12 +59,13 @@ export function findLayoutProblems(page: Page, parts = PARTS, chips = CHIPS): Pr
       readonly right: number;
       readonly bottom: number;
     }
-    /** Card text that does not fit deliberately wraps onto a hidden line. */
+    /** Words that do not fit a box deliberately wrap into a hidden line or column. */
     const hasFallenAway = (element: Element) => {
-      const word = element.closest(".stage-words > span, .stage-log-name > span");
+      const word = element.closest(".stage-words > span");
       const line = word?.parentElement;
       if (!word || !line) return false;
-      return word.getBoundingClientRect().top >= line.getBoundingClientRect().bottom - TOLERANCE_PX;
+      const [{ top, left }, { bottom, right }] = [word.getBoundingClientRect(), line.getBoundingClientRect()];
+      return top >= bottom - TOLERANCE_PX || left > right;
     };
     const isShown = (element: Element) =>
       element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&

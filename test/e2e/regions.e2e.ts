@@ -23,12 +23,12 @@ test("places replicas in three regions and lets another one lead", { tag: "@long
   await dialog.getByRole("button", { name: "Start", exact: true }).click();
   await expect(page.getByRole("button", { name: "Region Singapore: r3" })).toBeVisible();
   await expect(replica(page, "r1", "leader")).toBeVisible();
-  await expect(page.getByText("and back: 70.5 ms")).toBeVisible();
+  await expect(page.getByText("writes wait 70.5 ms")).toBeVisible();
 
   const before = await virtualNow(page);
   await chooseReplicaAction(page, replica(page, "r3", "follower"), "More", "Leadership", "Replay with this leader");
   await expect(replica(page, "r3", "leader")).toBeVisible();
-  await expect(page.getByText("and back: 187 ms")).toBeVisible();
+  await expect(page.getByText("writes wait 187 ms")).toBeVisible();
   expect(await virtualNow(page)).toBe(before);
 
   await page.getByRole("button", { name: "Undo" }).first().click();
@@ -61,7 +61,7 @@ function findBoxProblems(page: Page, labels: string): Promise<readonly string[]>
       const problems = {
         "leaves the stage": share(box, stage) < 0.99,
         "overlaps a box": boxes.some((other) => other !== box && share(other, box) > 0),
-        "has the wrong replicas": all(".stage-body, .stage-log > svg").some(isMisplaced),
+        "has the wrong replicas": all(".stage-replica").some(isMisplaced),
         "cuts a label": all(uncut).some((part) => share(part, box) > 0.01 && share(part, box) < 0.99),
         "lacks its title": share(title, box) < 0.99,
         "has a truncated title": [...title.querySelectorAll("span")].some(

@@ -33,21 +33,19 @@ test.describe("on a phone", () => {
     await expect(page.getByText(/^Fjord three-in-one/).first()).toBeInViewport(WHOLLY);
   });
 
-  test("the first lesson offers its hint, and keeps r2's role under r2", { tag: "@long" }, async ({ page }) => {
+  test("the first lesson offers its hint", { tag: "@long" }, async ({ page }) => {
     await page.goto("./?lesson=one-write");
     await page.getByRole("button", { name: "Next", exact: true }).click();
     await expect(page.getByText("Hint", { exact: true })).toBeInViewport(WHOLLY);
-    const disc = await measure(replica(page, "r2").locator(".stage-body"));
-    const role = await measure(page.locator(".stage-card").nth(1).getByText("follower"));
-    expect(role.right).toBeGreaterThan(disc.left);
   });
 
-  test("the ring around a selected replica stays on a puzzle's stage", { tag: "@long" }, async ({ page }) => {
+  test("the outline around a selected replica stays on a puzzle's stage", { tag: "@long" }, async ({ page }) => {
     await page.goto("./?scenario=two-leaders");
     await expect(page.getByRole("button", { name: "Let it run" })).toBeVisible();
     const measureRoom = async (): Promise<number> =>
-      (await measure(replica(page, "r1").locator(".stage-focus"))).top - (await measure(page.locator(".stage"))).top;
-    await expect.poll(measureRoom).toBeGreaterThanOrEqual(0);
+      (await measure(replica(page, "r1"))).top - (await measure(page.locator(".stage"))).top;
+    // The outline ends 8 px outside the box.
+    await expect.poll(measureRoom).toBeGreaterThanOrEqual(8);
   });
 
   test("the Write panel's hint is whole in landscape", { tag: "@long" }, async ({ page }) => {

@@ -16,7 +16,7 @@ import {
 import { expect, test } from "./fixtures.ts";
 
 function measurePlaces(page: Page): Promise<readonly string[]> {
-  const parts = page.locator(".stage, .stage-replica, .stage-card, .stage-log");
+  const parts = page.locator(".stage, .stage-replica, .stage-vectors, .stage-log");
   return parts.evaluateAll((elements) => elements.map((element) => JSON.stringify(element.getBoundingClientRect())));
 }
 

@@ -1,6 +1,8 @@
 // Escape hides what appears on hover or focus, and only the next Escape closes the layer beneath (WCAG 1.4.13).
 import type { Locator, Page } from "@playwright/test";
-import { disableFullscreen, openCounts, openPaused, resize, startOtherRun } from "./appDriver.ts";
+import { seconds } from "../../src/base/units.ts";
+import { compileInputs } from "../support/compileInputs.ts";
+import { createPausedLink, disableFullscreen, openCounts, openLink, openPaused, replica } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 async function expectEscapeToHide(page: Page, tooltip: Locator, layer: Locator): Promise<void> {
@@ -57,13 +59,12 @@ test("a counter keeps its tooltip after a click, and a field gets its Escape", a
   await expect(page.getByRole("tooltip")).toBeHidden();
 });
 
-test("Escape hides the rest of a hovered replica's card", async ({ page }) => {
-  await openPaused(page);
-  await startOtherRun(page, "Replicas", "5");
-  await resize(page, 1_280, 720);
-  const figure = page.locator('.stage-replica:has(> .stage-card[data-detail="short"])').first();
-  await figure.hover();
-  await expectEscapeToHide(page, figure.locator(".stage-lower"), figure);
+test("Escape hides the notes of a hovered replica whose box has no space for them", async ({ page }) => {
+  const actions = [{ at: "1s", do: "slow", replica: "r2", factor: 6 }];
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openLink(page, createPausedLink(compileInputs({ cluster: { replicas: 9 }, actions }), seconds(2)));
+  await replica(page, "r2").hover();
+  await expectEscapeToHide(page, replica(page, "r2").getByText("slow ×6"), replica(page, "r2"));
 });
 
 test("Escape hides a tooltip before it ends the presentation", async ({ page }) => {

@@ -5,6 +5,7 @@ import { formatDuration } from "../../../../base/formatTime.ts";
 import { type Micros, seconds } from "../../../../base/units.ts";
 import { DURATION_SCALE, PILE_SCALE } from "../../../layout/stage/backlogScales.ts";
 import { SMALL_TEXT_SIZE, type StageSizes } from "../../../layout/stage/stageSizes.ts";
+import { METRIC_NAMES } from "../../../names/metricNames.ts";
 import { formatCount } from "../../../store/format.ts";
 import {
   appendHtml,
@@ -38,9 +39,9 @@ export function describeLag(duration: Micros, isLong: boolean): LagView {
 }
 
 const QUEUE_TOOLTIP =
-  "Queue (replication_queue_depth): the writes that this replica has yet to receive. The pile is full at 1,000.";
+  `Queue (${METRIC_NAMES.queue}): the writes that this replica has yet to confirm. The pile is full at 1,000.`;
 const LAG_TOOLTIP =
-  "Lag (replication_lag_seconds): the age of the oldest write that this replica has not applied. The bar is full at 10 s.";
+  `Lag (${METRIC_NAMES.lag}): the age of the oldest write that this replica has not applied. The bar is full at 10 s.`;
 
 /** The pile's distance from the edges of the box, and the space above it for its count. */
 const PILE_MARGIN = 5;
