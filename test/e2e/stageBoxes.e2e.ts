@@ -66,7 +66,9 @@ async function expectWholeBoxes(page: Page, name: string): Promise<void> {
   ];
   await expect.configure({ soft: true }).poll(findProblems, name).toEqual([]);
   const folder = process.env.REPLICASCOPE_PICTURES;
-  for (const colorScheme of folder ? (["dark", "light"] as const) : []) {
+  // A presentation starts in the light theme, whatever the system prefers.
+  const themes = name.endsWith("presented") ? (["light"] as const) : (["dark", "light"] as const);
+  for (const colorScheme of folder ? themes : []) {
     await page.emulateMedia({ colorScheme });
     await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
     await page.locator(".stage").screenshot({ path: `${folder}/${name}, ${colorScheme}.png` });

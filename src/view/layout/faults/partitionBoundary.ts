@@ -25,9 +25,9 @@ import {
   pointOnPath,
   withPartitionCrossing,
 } from "../network/linkPaths.ts";
+import type { StageFigures } from "../stage/arrangeBoxes.ts";
 import { CLIENT_COLUMN_WIDTH, measureClientRow } from "../stage/clientSlots.ts";
 import type { Obstacles } from "../stage/freeSpace.ts";
-import type { StageFigures } from "../stage/stageLayout.ts";
 import { PARTITION_EDGE_WIDTH, type StageSize } from "../stage/stageSizes.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
 import { placeTag } from "./tagPlacement.ts";

@@ -50,6 +50,8 @@ export interface Arrangement extends Surroundings {
   readonly regions: readonly RegionBox[];
 }
 
+export type StageFigures = Arrangement & Pick<StageMembers, "controller">;
+
 function listPlans(boxes: readonly BoxSize[], ...places: readonly ClientPlaces[]) {
   return places.flatMap((clientPlaces) => boxes.map((box) => ({ box, clientPlaces })));
 }

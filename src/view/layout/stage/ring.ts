@@ -1,6 +1,6 @@
 /** The slots of the replicas: points on a ring that fills an area. */
 
-import { cumsum, pairs, range, scaleLinear, sum } from "d3";
+import { bisect, cumsum, pairs, range, sum } from "d3";
 import { type Box, boundsOf, centreOf, type Point } from "../geometry.ts";
 import { SMALL_CLUSTER_SIZE, type StageSize } from "./stageSizes.ts";
 
@@ -26,14 +26,15 @@ function listUnitSlots({ gaps, start, isClockwise }: RingShape, span: StageSize,
     const angle = (2 * Math.PI * sample) / SAMPLE_COUNT;
     return { x: square(Math.sin(angle)) * (isClockwise ? 1 : -1), y: -square(Math.cos(angle)) };
   };
-  const samples = range(SAMPLE_COUNT + 1);
-  const steps = pairs(samples.map(pointAt), (a, b) =>
+  const steps = pairs(range(SAMPLE_COUNT + 1).map(pointAt), (a, b) =>
     Math.max((Math.abs(a.x - b.x) * span.width) / pitch.width, (Math.abs(a.y - b.y) * span.height) / pitch.height),
   );
-  const sampleAt = scaleLinear([0, ...cumsum(steps)], samples);
-  return [...cumsum(gaps)].map((length) =>
-    pointAt(sampleAt(sum(steps) * ((1 + start + (length - (gaps[0] ?? 0)) / sum(gaps)) % 1))),
-  );
+  const ends = cumsum(steps);
+  return [...cumsum(gaps)].map((gapEnd) => {
+    const length = sum(steps) * ((1 + start + (gapEnd - (gaps[0] ?? 0)) / sum(gaps)) % 1);
+    const sample = bisect(ends, length);
+    return pointAt(sample + (length - (ends[sample - 1] ?? 0)) / (steps[sample] || 1));
+  });
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   routeLink,
   withPartitionCrossing,
 } from "../network/linkPaths.ts";
-import { type Arrangement, arrangeBoxes } from "./arrangeBoxes.ts";
+import { type Arrangement, arrangeBoxes, type StageFigures } from "./arrangeBoxes.ts";
 import type { ReplicaLayout } from "./clientSlots.ts";
 import { addObstacles, type Obstacles } from "./freeSpace.ts";
 import { listReachableReplicas, moveClientsToTheirSides, moveDraggedReplica } from "./movedFigures.ts";
@@ -85,8 +85,6 @@ export function computeStageLayout(
     pathBetween,
   };
 }
-
-export type StageFigures = Arrangement & Pick<StageInput, "controller">;
 
 /** With `followsClients`, a client's link leads to the replica that it asks, unless the partition line would cross it. */
 function listLinks(

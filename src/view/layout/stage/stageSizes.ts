@@ -104,11 +104,12 @@ export interface StageSizes extends BoxSize {
 const TIMER_HEIGHT = 6;
 const BODY_MARGIN = 6;
 /** The least height of the vectors, and the height that they keep before a row that is optional. */
-const VECTOR_HEIGHTS = { least: 22, comfortable: 48 };
+const VECTOR_HEIGHTS = { least: 22, comfortable: 44 };
 const TEXT_ROW_HEIGHT = 16;
 const INDEX_BAR_HEIGHT = 10;
 /** The triangle at the last applied entry, below the log. */
 const APPLIED_MARK_HEIGHT = 10;
+const LOG_LABEL_WIDTH = 22;
 /** The narrowest box in which a line fits two phrases. */
 const MIN_WORDY_WIDTH = 150;
 
@@ -127,10 +128,15 @@ function allocateRows(height: number, wanted: Omit<BoxRows, "vectors">, isAboutL
   return { copy, index, log, note, vectors: freeHeight >= minVectorHeight ? freeHeight : 0 };
 }
 
+/** A roomy box has the word "log" after its log, and both lines of the index indicator. */
+export function isRoomyBox({ name }: BoxSize): boolean {
+  return name === "large" || name === "medium";
+}
+
 type ClientSizes = Pick<StageSizes, "clientSize" | "clientSlotSize" | "hasClientCaption">;
 
 function sizeClient(box: BoxSize, { isFollowing = false, scope }: BoxNeeds): ClientSizes {
-  if (box.name === "large" || box.name === "medium") {
+  if (isRoomyBox(box)) {
     const clientSlotSize = scope === "all" ? { width: 116, height: 72 } : { width: 104, height: 58 };
     const hasClientCaption = isFollowing || scope === "all";
     return {
@@ -151,13 +157,14 @@ export function computeStageSizes(box: BoxSize, needs: BoxNeeds): StageSizes {
   const width = Math.max(0, box.width - box.pileWidth - 2.5 * BODY_MARGIN);
   const body = { x: BODY_MARGIN, y: top, width, height: Math.max(0, box.height - top - box.footerHeight - 1) };
   const [isTerse, hasMarks, isLarge] = [box.width < MIN_WORDY_WIDTH, scope === "all", box.name === "large"];
-  const cellWidth = Math.floor(width / LOG_CELLS);
+  const isRoomy = isRoomyBox(box);
+  const cellWidth = Math.floor((width - (hasLog && isRoomy ? LOG_LABEL_WIDTH : 0)) / LOG_CELLS);
   const cellHeight = Math.max(cellWidth, isAboutLogs || hasMarks ? TEXT_ROW_HEIGHT : 0);
   // The followed item's label says what is in the log.
   const wantsLog = hasMarks || (hasLog && (isAboutLogs || isLarge || !isFollowing));
   const wantedRows = {
     copy: isFollowing ? (isLarge ? 30 : 22) : 0,
-    index: showsIndex ? INDEX_BAR_HEIGHT + (isLarge || box.name === "medium" ? 2 : 1) * TEXT_ROW_HEIGHT - 2 : 0,
+    index: showsIndex ? INDEX_BAR_HEIGHT + (isRoomy ? 2 : 1) * TEXT_ROW_HEIGHT - 2 : 0,
     log: wantsLog ? cellHeight + 6 + (hasLog && hasMarks && !isTerse ? APPLIED_MARK_HEIGHT : 0) : 0,
     note: hasMarks ? TEXT_ROW_HEIGHT : 0,
   };

@@ -37,7 +37,7 @@ const clusters = fc.integer({ min: 1, max: 9 }).chain((count) =>
   }),
 );
 
-it("has no overlaps, a link to each replica, and a bar for each silent replica", () => {
+it("has no overlaps, a link to each replica, and a bar for each silent replica", async () => {
   const property = fc.property(clusters, ({ count, size, scope, silent }) => {
     const layout = layOutStage(size, withPartition(buildInput(size, count, scope), [silent]));
     expect(findLayoutOverlaps(layout)).toEqual([]);
@@ -46,7 +46,7 @@ it("has no overlaps, a link to each replica, and a bar for each silent replica",
     const bars = placeCountdowns(assertDefined(layout.controller, "the controller"), countdowns);
     if (size.width >= PHONE.width) expect(bars.flatMap(({ replicas }) => replicas)).toEqual(silent);
   });
-  fc.assert(property, { seed: 1, numRuns: caseCount(600, 20) });
+  await fc.assert(property, { seed: 1, numRuns: caseCount(600, 20) });
 });
 
 describe.each([LAPTOP, PHONE])("a stage of $width by $height", (size) => {

@@ -1,12 +1,11 @@
 /** A replica's backlog, with a size: the queue as a pile, and the lag as a bar. */
 
 import { range, scaleBand } from "d3";
-import { formatDuration } from "../../../../base/formatTime.ts";
-import { type Micros, seconds } from "../../../../base/units.ts";
 import { DURATION_SCALE, PILE_SCALE } from "../../../layout/stage/backlogScales.ts";
 import { SMALL_TEXT_SIZE, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { METRIC_NAMES } from "../../../names/metricNames.ts";
 import { formatCount } from "../../../store/format.ts";
+import type { LagView, QueueView } from "./backlogText.ts";
 import {
   appendHtml,
   appendSvg,
@@ -18,30 +17,8 @@ import {
   writeText,
 } from "./domUpdates.ts";
 
-export interface QueueView {
-  readonly depth: number;
-  /** True when the entries would have to come from a dead leader. The slabs are then hollow. */
-  readonly isBlocked: boolean;
-}
-
-export interface LagView {
-  readonly duration: Micros;
-  readonly text: string;
-  /** True if a customer could notice the lag. The bar is then amber. */
-  readonly isLong: boolean;
-}
-
-/** Shortest lag that a customer could notice. */
-export const LONG_LAG: Micros = seconds(1);
-
-export function describeLag(duration: Micros, isLong: boolean): LagView {
-  return { duration, isLong, text: duration === 0 ? "0 ms" : formatDuration(duration) };
-}
-
-const QUEUE_TOOLTIP =
-  `Queue (${METRIC_NAMES.queue}): the writes that this replica has yet to confirm. The pile is full at 1,000.`;
-const LAG_TOOLTIP =
-  `Lag (${METRIC_NAMES.lag}): the age of the oldest write that this replica has not applied. The bar is full at 10 s.`;
+const QUEUE_TOOLTIP = `Queue (${METRIC_NAMES.queue}): the writes that this replica has yet to confirm. The pile is full at 1,000.`;
+const LAG_TOOLTIP = `Lag (${METRIC_NAMES.lag}): the age of the oldest write that this replica has not applied. The bar is full at 10 s.`;
 
 /** The pile's distance from the edges of the box, and the space above it for its count. */
 const PILE_MARGIN = 5;
@@ -50,7 +27,7 @@ const MIN_SLAB_HEIGHT = 4;
 /** The length of the word "queue", which stands in the empty part of a pile. */
 const WORD_LENGTH = 44;
 
-export function createQueuePile(parent: Element) {
+function createQueuePile(parent: Element) {
   const element = appendHtml(parent, "div", "stage-pile", { title: QUEUE_TOOLTIP });
   const drawing = appendSvg(element, "svg");
   const word = appendSvg(drawing, "text", "faint centred");
@@ -72,7 +49,9 @@ export function createQueuePile(parent: Element) {
     if (queue === undefined) return;
     const height = PILE_SCALE(queue.depth) * (size.height - COUNT_HEIGHT);
     const slabCount = Math.min(queue.depth, Math.max(1, Math.floor(height / MIN_SLAB_HEIGHT)));
-    const tops = scaleBand(range(slabCount), [size.height - height, size.height]).paddingInner(0.25);
+    const tops = scaleBand(range(slabCount), [size.height - height, size.height])
+      .paddingInner(0.25)
+      .align(1);
     const slabPath = (slab: number): string =>
       `M1 ${tops(slab)?.toFixed(1)}h${size.width - 2}v${tops.bandwidth().toFixed(1)}H1z`;
     writeAttributes(slabs, {
@@ -88,10 +67,15 @@ export function createQueuePile(parent: Element) {
 }
 
 /** Turns `footer` into the track of the bar. Returns a function that draws a lag, or with undefined hides the bar. */
-export function createLagBar(footer: HTMLElement): (lag: LagView | undefined) => void {
+function createLagBar(footer: HTMLElement): (lag: LagView | undefined) => void {
   const bar = appendHtml(footer, "div", "stage-lag-bar");
   return (lag) => {
     writeAttributes(footer, { "data-lag": lag && (lag.isLong ? "long" : "short"), title: lag && LAG_TOOLTIP });
     writeStyle(bar, "width", `${Math.round(100 * DURATION_SCALE(lag?.duration ?? 0))}%`);
   };
+}
+
+/** Adds the pile to `parent`, and the bar to `footer`. */
+export function createBacklogFigures(parent: Element, footer: HTMLElement) {
+  return { pile: createQueuePile(parent), drawLag: createLagBar(footer) };
 }

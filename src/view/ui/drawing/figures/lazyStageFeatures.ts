@@ -1,5 +1,5 @@
 /**
- * Stage code for distances, partitions, regions, indexes, the controller and leaderless clusters. Loaded lazily,
+ * Stage code for piles and bars, distances, partitions, regions, indexes, the controller and leaderless clusters. Loaded lazily,
  * because the first frame does not need it.
  */
 
@@ -14,6 +14,7 @@ import { findProjectorGrowth } from "../../../layout/stage/projectorGrowth.ts";
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import { formatLatency } from "../../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
+import { createBacklogFigures } from "./backlogFigures.ts";
 import { createControllerFigure } from "./controllerFigure.ts";
 import { drawMemberMark } from "./controllerMembersFigure.ts";
 import { drawIndexRow } from "./indexFigure.ts";
@@ -44,6 +45,7 @@ export const LAZY_STAGE_FEATURES = {
   placeController,
   findProjectorGrowth,
   RingTransition,
+  createBacklogFigures,
   createControllerFigure,
   createPartitionFigure,
   createRegionFigure,

@@ -8,7 +8,7 @@ import { plural } from "../../../../base/formatText.ts";
 import { ZERO } from "../../../../base/units.ts";
 import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { formatCount } from "../../../store/format.ts";
-import { describeLag } from "./backlogFigures.ts";
+import { buildLagSpan, describeLag } from "./backlogText.ts";
 import { appendSvg, writeAttribute } from "./domUpdates.ts";
 import { FlickerFilter } from "./flickerFilter.ts";
 import { ENVELOPE_SIZE, envelopePaths } from "./hintIcon.ts";
@@ -52,7 +52,7 @@ function describeRole(model: LeaderlessViewModel, sizes: StageSizes, isSlowMotio
 function buildLeaderlessContent(model: LeaderlessViewModel, sizes: StageSizes, uiState: ReplicaUiState): BoxContent {
   const { isDown, isStandIn, missingCount, replication: progress, hue, note } = model;
   const lag = model.lag?.duration === 0 && (isDown || missingCount > 0) ? undefined : model.lag;
-  const lagSpan = { text: lag ? `lag ${lag.text}` : "", className: lag?.isLong ? "stage-long-lag" : "" };
+  const lagSpan = lag ? buildLagSpan(lag, sizes) : { text: "" };
   const lostSpan = buildLostSpan(isDown || isStandIn ? 0 : uiState.lostCount, sizes);
   return {
     ...model,

@@ -7,12 +7,17 @@ import { leaderlessConfigOf } from "../../../../model/protocol/config/effectiveC
 import type { FollowedItem } from "../../../../model/protocol/following/followedItem.ts";
 import type { Frame, WrittenItem } from "../../../../model/protocol/frame.ts";
 import { leaderlessThreshold } from "../../../../model/protocol/replication/quorumRules.ts";
-import type { ItemStatus, LeaderlessFrame, ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
+import {
+  type ItemStatus,
+  type LeaderlessFrame,
+  LONG_LAG,
+  type ReplicaFrame,
+} from "../../../../model/protocol/replication/replicaFrame.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { findMemberRoleBeside } from "../../../store/controller/controllerStatusText.ts";
 import { formatCount, formatNames } from "../../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
-import { describeLag, type LagView, LONG_LAG } from "./backlogFigures.ts";
+import { describeLag, type LagView } from "./backlogText.ts";
 import { coordinatorHue } from "./coordinatorHues.ts";
 import type { ItemCellState } from "./itemShapes.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";

@@ -10,7 +10,7 @@ import type { LogIndex } from "../../../../base/ids.ts";
 import type { LogCell } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
 import { entryCentreX, entryEndX, type LogCellLayout, layoutLogCells } from "../../../layout/stage/logCells.ts";
-import { MIN_DIGIT_WIDTH, type StageSizes } from "../../../layout/stage/stageSizes.ts";
+import { isRoomyBox, MIN_DIGIT_WIDTH, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import type { TermHues } from "./termHues.ts";
 
@@ -49,6 +49,7 @@ export function createLogFigure(parent: Element) {
     commit: appendSvg(element, "path", "", { "stroke-width": 3.5 }),
     applied: appendSvg(element, "path", "filled"),
   };
+  const label = appendSvg(parent, "text", "stage-log-name faint", { x: "100%" });
   const cells: CellFigure[] = [];
   let drawnSizes: StageSizes | undefined;
   let placedLayout: LogCellLayout | undefined;
@@ -82,6 +83,8 @@ export function createLogFigure(parent: Element) {
       if (term > 0 && voterCount === undefined) openedCount = term;
     }
     drawMarks(view, cellLayout, sizes, marks);
+    writeAttribute(label, "y", sizes.cellHeight / 2 + 2);
+    writeText(label, isRoomyBox(sizes) ? "log" : "");
     // If indices are omitted, some cells stay while others change, so the drawing does not move as a whole.
     const start = isContiguous(log) ? view.indices[0] : undefined;
     if (isAnimated && lastStart !== undefined && start !== undefined)

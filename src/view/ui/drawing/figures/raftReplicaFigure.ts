@@ -3,7 +3,7 @@
 import { plural } from "../../../../base/formatText.ts";
 import { ZERO } from "../../../../base/units.ts";
 import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
-import { describeLag } from "./backlogFigures.ts";
+import { buildLagSpan, describeLag } from "./backlogText.ts";
 import { FlickerFilter } from "./flickerFilter.ts";
 import { createLogFigure, type LogFigureView } from "./logFigure.ts";
 import { buildQuorumIcons } from "./membershipIndicators.ts";
@@ -65,7 +65,7 @@ function buildRaftContent(model: ReplicaViewModel, sizes: StageSizes, uiState: R
   const isLeader = shape === "leader";
   // No lag says "up to date", which only a running follower of a live leader can claim.
   const hasLag = lag !== undefined && (lag.duration > 0 || (shape === "follower" && !model.waitsForDeadLeader));
-  const lagSpan = { text: hasLag ? `lag ${lag.text}` : unappliedText, className: lag?.isLong ? "stage-long-lag" : "" };
+  const lagSpan = hasLag ? buildLagSpan(lag, sizes) : { text: unappliedText };
   const lostSpan = buildLostSpan(shape === "dead" || lossText.endsWith("lost") ? 0 : uiState.lostCount, sizes);
   return {
     ...model,

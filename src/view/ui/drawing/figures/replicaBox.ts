@@ -7,7 +7,8 @@ import { formatCount, plural } from "../../../../base/formatText.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ReplicaLayout } from "../../../layout/stage/clientSlots.ts";
 import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
-import { createLagBar, createQueuePile, type LagView, type QueueView } from "./backlogFigures.ts";
+import type { createBacklogFigures } from "./backlogFigures.ts";
+import type { LagView, QueueView } from "./backlogText.ts";
 import {
   appendHtml,
   appendSvg,
@@ -73,6 +74,9 @@ const MIN_NOTES_HEIGHT = 32;
 /** From this term on, a narrow header has space only for the number. */
 const LONG_TERM = 100;
 
+const VECTOR_TOOLTIP =
+  "Each point is an item's vector. An amber dot is stale, an amber ring missing, a diamond at risk and a red cross lost.";
+
 export function buildLostSpan(lostCount: number, { name }: StageSizes): TextSpan {
   const text = name === "large" ? `${plural(lostCount, "write")} lost` : `${formatCount(lostCount)} lost`;
   return { text: lostCount === 0 ? "" : text, className: "lost bold" };
@@ -84,7 +88,8 @@ function listFaultSpans(faults: readonly MachineFault[]): readonly TextSpan[] {
 
 export type ReplicaBox = ReturnType<typeof createReplicaBox>;
 
-export function createReplicaBox(parent: Element, replicaId: ReplicaId) {
+/** `createBacklog` is loaded lazily, with the d3 scales that it needs. */
+export function createReplicaBox(parent: Element, replicaId: ReplicaId, createBacklog?: typeof createBacklogFigures) {
   const element = appendHtml(parent, "div", "stage-replica", { ...MENU_BUTTON_ATTRIBUTES, "data-replica": replicaId });
   // The replica's accessible name has the same information.
   const content = appendHtml(element, "div", "stage-content", { "aria-hidden": "true" });
@@ -99,11 +104,11 @@ export function createReplicaBox(parent: Element, replicaId: ReplicaId) {
   const cross = appendSvg(content, "svg", "stage-cross", { viewBox: "-12 -12 24 24" });
   appendSvg(cross, "path", "", { d: "M-10-10L10 10M-10 10L10-10" });
   const footer = appendHtml(content, "div", "stage-footer");
-  const drawLag = createLagBar(footer);
+  const backlog = createBacklog?.(content, footer);
   const footerLine = createTextLine(footer, "");
-  const pile = createQueuePile(content);
   const body = appendHtml(content, "div", "stage-rows");
-  const notes = createTextLine(appendHtml(body, "div", "stage-note-space"), "stage-note-list");
+  const noteSpace = appendHtml(body, "div", "stage-note-space");
+  const notes = createTextLine(noteSpace, "stage-note-list");
   const copy = appendHtml(body, "div", "stage-copy");
   const log = appendSvg(body, "svg", "stage-log");
   const index = appendHtml(body, "div", "stage-index");
@@ -133,9 +138,10 @@ export function createReplicaBox(parent: Element, replicaId: ReplicaId) {
     writeBox(index, { height: rows.index });
     writeBox(details.element, { height: rows.note });
     setVisible(canvas, rows.vectors > 0);
+    writeAttribute(noteSpace, "title", rows.vectors > 0 ? VECTOR_TOOLTIP : undefined);
     setVisible(log, rows.log > 0);
     copy.replaceChildren();
-    pile.resize(next);
+    backlog?.pile.resize(next);
   };
 
   const drawWords = (view: BoxContent, { isTerse, body: area, rows }: StageSizes): void => {
@@ -160,8 +166,8 @@ export function createReplicaBox(parent: Element, replicaId: ReplicaId) {
       ...(hasNotes ? [] : view.notes),
       ...view.footer,
     ]);
-    drawLag(view.lag);
-    pile.draw(view.queue);
+    backlog?.drawLag(view.lag);
+    backlog?.pile.draw(view.queue);
   };
 
   const draw = (view: BoxContent, { isSelected, isFocusStop, isPaused, realNow, extraTexts }: ReplicaUiState): void => {

@@ -29,7 +29,8 @@ export class ReplicaFigures {
   /** Without `lazy`, only leader-based clusters can be drawn. */
   constructor(parent: Element, lazy: LazyStageFeatures | undefined) {
     this.#lazy = lazy;
-    const createBox = ({ replicaId }: ReplicaLayout): ReplicaBox => createReplicaBox(parent, replicaId);
+    const createBox = ({ replicaId }: ReplicaLayout): ReplicaBox =>
+      createReplicaBox(parent, replicaId, lazy?.createBacklogFigures);
     this.#followers = createKeyedJoin(parent, idOf, (replica) => createRaftReplicaFigure(createBox(replica)));
     this.#peers = createKeyedJoin(parent, idOf, (replica) => this.#leaderless.createFigure(createBox(replica)));
   }

@@ -6,12 +6,12 @@ import { plural } from "../../../../base/formatText.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { micros, seconds, ZERO } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
+import { LONG_LAG, type ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/replication/logGapText.ts";
 import { formatCount, formatNames } from "../../../store/format.ts";
 import { countLossFigures, type LossFigures } from "../../../store/writes/lostWrites.ts";
-import { describeLag, type LagView, LONG_LAG } from "./backlogFigures.ts";
+import { describeLag, type LagView } from "./backlogText.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {
   describeNonVoter,

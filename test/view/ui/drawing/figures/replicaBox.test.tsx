@@ -13,6 +13,7 @@ import {
   computeStageSizes,
   type StageScope,
 } from "../../../../../src/view/layout/stage/stageSizes.ts";
+import { createBacklogFigures } from "../../../../../src/view/ui/drawing/figures/backlogFigures.ts";
 import { createLeaderlessFigure } from "../../../../../src/view/ui/drawing/figures/leaderlessFigure.ts";
 import {
   buildLeaderlessContext,
@@ -70,7 +71,7 @@ function createBox({ size = "medium", scope = "plain" }: BoxOptions, hasLog: boo
     ),
     { scope, hasLog },
   );
-  const box = createReplicaBox(document.createElement("div"), r1);
+  const box = createReplicaBox(document.createElement("div"), r1, createBacklogFigures);
   box.applyLayout({ replicaId: r1, x: 0, y: 0, box: { x: 0, y: 0, width: sizes.width, height: sizes.height } }, sizes);
   return { box, sizes };
 }

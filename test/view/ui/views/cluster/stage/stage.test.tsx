@@ -604,6 +604,7 @@ describe("a presented stage", () => {
     );
     await emit();
     expect(figure(/^replica r1/).querySelectorAll('[data-state="appended"]')).toHaveLength(2);
+    expect(figure(/^replica r1/).querySelector(".stage-log-name")?.textContent).toBe("log");
     const entries = () => [...screen.getByRole("list", { name: "Legend" }).children].map((item) => item.textContent);
     expect(entries().slice(0, 3)).toEqual(["candidate", "committed", "uncommitted"]);
     expect(entries()).not.toContain("commit index");
