@@ -6,13 +6,13 @@ import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.t
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";
 
-/** The words by which a lesson's text points at a log. */
 const LOG_WORDS = /\b(logs?|entry|entries)\b/i;
 
-/** True for the whole lesson, so that the boxes keep their rows from scene to scene. */
-export function isLessonAboutLogs(state: Pick<ViewState, "scenario" | "lessonProgress">): boolean {
-  const scenes = selectLessonProgress(state)?.lesson.scenes ?? [];
-  return scenes.some(({ picture, say, ask }) => picture === undefined && LOG_WORDS.test(`${say} ${ask?.words}`));
+/** True for a whole lesson or puzzle, including experiments in it, so that the boxes keep their rows. */
+export function isLessonAboutLogs({ scenario }: Pick<ViewState, "scenario">): boolean {
+  const scenes = (scenario?.lesson ?? scenario?.suspendedLesson?.scenario.lesson)?.scenes ?? [];
+  const texts = scenes.flatMap(({ picture, say, ask }) => (picture ? [] : [say, ask?.words, ask?.hint, ask?.after]));
+  return LOG_WORDS.test([...texts, scenario?.puzzle?.situation, scenario?.puzzle?.hints].join());
 }
 
 /** Returns undefined outside a lesson, and in a lesson that neither adds nor removes replicas. */

@@ -1,4 +1,4 @@
-// Tests where the membership lessons draw their replicas, before they join and after they leave.
+// Tests where the membership lessons draw their replicas, and which lessons and puzzles keep their logs.
 import { expect, it } from "vitest";
 import { assertDefined } from "../../../../../../src/base/assert.ts";
 import { computePartitionBoundary } from "../../../../../../src/view/layout/faults/partitionBoundary.ts";
@@ -8,7 +8,11 @@ import { buildStageInput } from "../../../../../../src/view/layout/stage/stageIn
 import { computeStageLayout } from "../../../../../../src/view/layout/stage/stageLayout.ts";
 import { withCurrentMembers } from "../../../../../../src/view/store/membership/membershipView.ts";
 import { describeNonVoter } from "../../../../../../src/view/ui/drawing/figures/membershipIndicators.ts";
-import { reserveLessonPlaces } from "../../../../../../src/view/ui/views/cluster/stage/lessonPlaces.ts";
+import { loadBuiltInPuzzle } from "../../../../../../src/view/ui/teaching/puzzle/puzzleLoading.ts";
+import {
+  isLessonAboutLogs,
+  reserveLessonPlaces,
+} from "../../../../../../src/view/ui/views/cluster/stage/lessonPlaces.ts";
 import { findLayoutOverlaps } from "../../../../../support/layoutChecks.ts";
 import { lessonNamed, lessonStops } from "../../../../../support/lessonStops.ts";
 
@@ -66,4 +70,21 @@ it("outlines new replicas on the leader's side, and does not call them removed a
     ?.frame.replicas.slice(3)
     .map((replica) => describeNonVoter(replica, [])?.label);
   expect(labels).toEqual(["not a member", "not a member"]);
+});
+
+it.each([
+  ["one-write", true],
+  ["who-leads", true],
+  ["again/who-leads", true],
+  ["cut-off-shop", false],
+  ["not-yet-searchable", false],
+  ["unclean-election", false],
+  ["who-can-save", false],
+])("prefers the logs to the vectors in the lesson %s: %s", (name, isAboutLogs) => {
+  expect(isLessonAboutLogs({ scenario: lessonNamed(name) })).toBe(isAboutLogs);
+});
+
+it("prefers the logs in a puzzle whose hints point at them", () => {
+  expect(isLessonAboutLogs({ scenario: loadBuiltInPuzzle("save-the-order") })).toBe(true);
+  expect(isLessonAboutLogs({ scenario: loadBuiltInPuzzle("lose-ten") })).toBe(false);
 });
