@@ -19,9 +19,7 @@ import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
 import { getAnswerPins, getNumberPins } from "./replicaPins.ts";
 import "./lesson.css";
 
-/**
- * Returns the replica or client to highlight: the scene's subject or, after the reveal, the evidence for the answer.
- */
+/** The replica or client to highlight: the scene's subject or, after the reveal, the evidence for the answer. */
 export function getHighlightedMember(progress: LessonProgress): Address | undefined {
   const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
   if (progress.step === "said" || progress.step === "asking") return getCurrentScene(progress)?.look;
@@ -41,11 +39,12 @@ export function useHighlightedMember(): Address | undefined {
 const HIGHLIGHT_GAP = 10;
 
 /** The outline around `member`, which stays on the stage; undefined if the member is not drawn. */
-function computeRingBox({ replicas, clients, controller }: StageLayout, member: Address | undefined): Box | undefined {
+function findOutline({ replicas, clients, controller, size }: StageLayout, member?: Address): Box | undefined {
   const figure =
     replicas.find(({ replicaId }) => replicaId === member) ?? clients.find(({ clientId }) => clientId === member);
   const box = member === CONTROLLER ? controller : figure?.box;
-  return box && inflateBox(box, Math.min(HIGHLIGHT_GAP, box.x, box.y));
+  const margins = box ? [box.x, box.y, size.width - box.x - box.width, size.height - box.y - box.height] : [];
+  return box && inflateBox(box, Math.min(HIGHLIGHT_GAP, ...margins));
 }
 
 /** Shows each what-if value on the lower edge of its replica. */
@@ -75,8 +74,8 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
   const member = progress && getHighlightedMember(progress);
   const hasBadge =
     isSearching && preview?.answer !== undefined && !preview.isReplicaChosen && preview.replicaId === member;
-  const ring = isSharded || isPreview || hasBadge ? undefined : computeRingBox(layout, member);
-  useRootAttribute("ringed", ring === undefined ? undefined : "");
+  const box = isSharded || isPreview || hasBadge ? undefined : findOutline(layout, member);
+  useRootAttribute("outlined", box === undefined ? undefined : "");
   if (progress === undefined || isSharded) return null;
   const pins = (isPreview ? [] : getAnswerPins(progress)).flatMap((pin) => {
     const point = findTagPoint(layout, pin.replica);
@@ -84,11 +83,11 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
   });
   return (
     <div className="lesson-marks" aria-hidden="true">
-      {ring === undefined ? null : (
+      {box === undefined ? null : (
         <span
           className="lesson-highlight"
           data-shows={progress.step === "answered" ? "" : undefined}
-          style={{ ...toStagePosition(ring), width: toStageLength(ring.width), height: toStageLength(ring.height) }}
+          style={{ ...toStagePosition(box), width: toStageLength(box.width), height: toStageLength(box.height) }}
         />
       )}
       {pins.map(({ replica, label, isCorrect, point }) => (
