@@ -22,8 +22,11 @@ for (const { name, cluster } of CASES) {
     ] as const) {
       await resize(page, width, height);
       for (const id of ["r1", "r2"]) {
-        for (const words of [/^lag \d+(\.\d)? s(,|$)/, /(^|, )(queue \d+|lacks \d+)$/])
-          await expect(replica(page, id).getByText(words).filter({ visible: true })).toBeInViewport({ ratio: 0.9 });
+        const lag = replica(page, id)
+          .locator(".stage-footer")
+          .getByText(/^(lag )?\d+(\.\d)? s$/);
+        await expect(lag).toBeInViewport({ ratio: 0.9 });
+        await expect(replica(page, id).locator(".stage-pile").getByText(/^\d+$/)).toBeInViewport({ ratio: 0.9 });
       }
       await expect.poll(() => findLayoutProblems(page)).toEqual([]);
     }

@@ -15,7 +15,7 @@ async function openCluster(page: Page, parts: object): Promise<void> {
 
 test("two machines lose the controller's majority with the follower", async ({ sharedPage: page }) => {
   await openCluster(page, { cluster: { replicas: 2 } });
-  await expect(page.getByRole("img", { name: "r1’s machine: leads the controller" })).toBeVisible();
+  await expect(replica(page, "r1", /.*its machine: leads the controller/).locator(".member-mark")).toBeVisible();
   await chooseReplicaAction(page, replica(page, "r2"), "Kill");
   await seekAndWait(page, 13);
   await expect(headline(page)).toHaveText(/lease has run out/);

@@ -51,7 +51,7 @@ test("a leader killed by shortcut restarts and catches up from its disk", async 
   await seekAndWait(page, 9);
   const back = replica(page, "r1", new RegExp(`follower of ${name}, term ${term}`));
   await expect(back).toBeVisible();
-  await expect(back).toContainText("up to date");
+  await expect(back).toContainText("lag 0 ms");
   await readSettledState(page);
   const [ofBack, ofLeader] = [await readBoxValue(back, "vectors"), await readBoxValue(leader(page), "vectors")];
   expect(Math.abs(ofBack - ofLeader)).toBeLessThan(5);

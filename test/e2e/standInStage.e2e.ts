@@ -15,8 +15,8 @@ test("a stand-in keeps its hint while it is down, and the quorum's label opens t
   setWordTable(table);
   await openLink(page, createPausedLink(compileInputs(SLOPPY_SCENARIOS.sloppy), seconds(3.5)));
   const standIn = page.getByRole("button", { name: /^stand-in r4/ });
-  await expect(standIn.getByText("for r2")).toBeVisible();
-  // The count would push the recipient out of the narrow card.
+  await expect(standIn.getByText("for r2").filter({ visible: true })).toBeVisible();
+  // The count would push the recipient out of the narrow box.
   await expect(standIn).not.toContainText("1 hint");
   expect(await findLayoutProblems(page)).toEqual([]);
   await expectAccessible(page, "a stage with stand-ins");

@@ -374,7 +374,8 @@ test("on a large screen, stage text is at least 18 px and a lane is at least 40 
       // Replicas and clients are enlarged together, and every drawing by its own view box.
       const nodes = one.closest<HTMLElement>(".stage-nodes");
       const grown = nodes === null ? 1 : nodes.getBoundingClientRect().width / nodes.offsetWidth;
-      const scale = one instanceof SVGGraphicsElement ? (one.getScreenCTM()?.a ?? 1) : grown;
+      const matrix = one instanceof SVGGraphicsElement ? one.getScreenCTM() : undefined;
+      const scale = matrix ? Math.hypot(matrix.a, matrix.b) : grown;
       return Number.parseFloat(getComputedStyle(one).fontSize) * scale;
     });
   });

@@ -127,13 +127,15 @@ export function findLayoutOverlaps(layout: StageLayout): readonly string[] {
 
 /** Lists links between sides that the partition line misses, and links within a side that it crosses. */
 export function findWrongPartitionCrossings(
-  { links, partitionBoundary, hasEdgeClients, clients }: StageLayout,
+  { links, partitionBoundary, clientPlaces, clients }: StageLayout,
   { groups }: StageInput,
 ): readonly string[] {
   const lines = partitionBoundary?.lines.flatMap(segmentsOf) ?? [];
   const all = [...lines, ...(partitionBoundary?.marks.flatMap(segmentsOf) ?? [])];
-  // Crowded layouts do not draw client links.
-  const drawn = links.filter(({ from }) => !hasEdgeClients || clients.every(({ clientId }) => clientId !== from));
+  // The line ignores the clients at the edges of a crowded stage.
+  const drawn = links.filter(
+    ({ from }) => clientPlaces === "beside" || clients.every(({ clientId }) => clientId !== from),
+  );
   return drawn.flatMap(({ from, to, path }) => {
     const isCut = partitionGroupIndex(groups, from) !== partitionGroupIndex(groups, to);
     const isCrossed =

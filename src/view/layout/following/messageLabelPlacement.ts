@@ -66,10 +66,10 @@ const MAX_OVERHANG_PX = 64;
 const AIM_DEPTH_PX = 14;
 
 /** The lines of all drawn links, except the one that `path` runs along. */
-function listOtherLinks({ links, hasEdgeClients }: StageLayout, path: LinkPath): readonly Segment[] {
+function listOtherLinks({ links, hasClientColumns }: StageLayout, path: LinkPath): readonly Segment[] {
   const isEnd = (point: Point): boolean => distance(point, path.a) === 0 || distance(point, path.b) === 0;
   return links
-    .filter((link) => !(hasEdgeClients && isClient(link.from)) && !(isEnd(link.path.a) && isEnd(link.path.b)))
+    .filter((link) => !(hasClientColumns && isClient(link.from)) && !(isEnd(link.path.a) && isEnd(link.path.b)))
     .flatMap((link) => flattenPath(link.path));
 }
 

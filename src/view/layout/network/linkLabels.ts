@@ -37,7 +37,8 @@ interface LabelledLink {
 const LABEL_SIZE = { width: 62, height: 20 };
 /** The places of a label along its link, best first. */
 const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
-const PARTITION_CLEARANCE = { width: 14, height: 14 };
+/** With more links, as among dozens of replicas, no label would be readable. */
+const MAX_LABELLED_LINKS = 200;
 /** More latency labels than this would only repeat the same value. */
 const MAX_LABELS_PER_REPLICA = 2;
 
@@ -64,16 +65,15 @@ function listDistantEnds({ from, to }: DrawnLink, { distantReplicas = [], client
 
 /**
  * The shortest link between two regions shows their round trip, and the shortest links of a distant replica show its
- * latency. The returned obstacles include these labels. All other labels appear only with a fault or a high rate.
+ * latency. The returned obstacles include these labels, which keep off `avoidedBoxes` if they can. All other labels appear only with a fault or a high rate.
  */
 export function labelLinks(
   drawnLinks: readonly DrawnLink[],
   members: StageMembers,
   figureObstacles: Obstacles,
-  partitionLines: readonly (readonly Point[])[],
+  avoidedBoxes: readonly Box[],
 ): { readonly links: readonly LinkLayout[]; readonly obstacles: Obstacles } {
   const regionOf = (end: Address) => members.regions?.findIndex(({ replicas }) => replicas.some((id) => id === end));
-  const lineBoxes = partitionLines.flat().map((point) => boxCentredAt(point, PARTITION_CLEARANCE));
   let obstacles = figureObstacles;
   const labelledSubjects: unknown[] = [];
   const countLabels = (subject: unknown): number => labelledSubjects.filter((other) => other === subject).length;
@@ -85,7 +85,7 @@ export function labelLinks(
     const needsLabel =
       (trip !== undefined && countLabels(trip) === 0) ||
       (!isClient(link.from) && distantEnds.some((end) => countLabels(end) < MAX_LABELS_PER_REPLICA));
-    const box = needsLabel ? placeLinkLabel(link.path, obstacles, lineBoxes) : undefined;
+    const box = needsLabel ? placeLinkLabel(link.path, obstacles, avoidedBoxes) : undefined;
     if (box !== undefined) labelledSubjects.push(trip, ...distantEnds);
     obstacles = addObstacles(obstacles, [box]);
     const extraLatency = distantEnds.reduce((sum, end) => addTime(sum, end.extraLatency), ZERO);
@@ -99,6 +99,8 @@ export function labelLinks(
   // A replica's links are often slow together, so their labels avoid each other.
   const placedLabels: { readonly link: DrawnLink; readonly box: Box | undefined }[] = [];
   const links = drawnLinks.map((link): LinkLayout => {
+    if (drawnLinks.length > MAX_LABELLED_LINKS)
+      return { ...link, labelCentre: pointOnPath(link.path, 0.5), hasRoomForRate: false, ...distances.get(link) };
     const siblings = placedLabels.filter((label) => label.link.from === link.from || label.link.to === link.to);
     const box = placeLinkLabel(
       link.path,

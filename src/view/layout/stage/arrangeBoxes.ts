@@ -116,7 +116,11 @@ function describeRing(size: StageSize, members: StageMembers, regionGap: number)
 /** Best first. On a low stage, an even ring fits better with two replicas at the top than with one. */
 function listRingShapes(size: StageSize, members: StageMembers): readonly Omit<RingShape, "radii">[] {
   const { ring, regions = [], controller } = members;
-  if (regions.length > 0) return REGION_GAPS.map((gap) => describeRing(size, members, gap));
+  const regionShapes = regions.length > 0 ? REGION_GAPS.map((gap) => describeRing(size, members, gap)) : [];
+  // On a low stage, three regions of several replicas fit only side by side.
+  const turns = regions.length > 2 && ring.length > 3 && controller === undefined ? [0, 0.125, -0.125, 0.25] : [0];
+  if (regions.length > 0)
+    return turns.flatMap((turn) => regionShapes.map((shape) => ({ ...shape, start: shape.start + turn })));
   const shape = describeRing(size, members, 1);
   const isEven = ring.length > 2 && ring.length % 2 === 0 && controller === undefined;
   return isEven ? [shape, { ...shape, start: -0.5 / ring.length }] : [shape];
@@ -278,9 +282,13 @@ function stretchRing(size: StageSize, members: StageMembers, planIndex: number):
 }
 
 export function arrangeBoxes(size: StageSize, members: StageMembers): Arrangement {
-  for (const [planIndex, plan] of PLANS.entries()) {
+  // A client's place shows its region, which matters more than the size of the boxes.
+  const regionPlans = members.regions?.length
+    ? PLANS.filter(({ box, clientPlaces }) => clientPlaces === "beside" && box.footerHeight > 0)
+    : [];
+  for (const plan of new Set([...regionPlans, ...PLANS])) {
     const arrangement = tryPlan(size, members, plan, [[]]);
-    if (arrangement !== undefined) return stretchRing(size, members, planIndex) ?? arrangement;
+    if (arrangement !== undefined) return stretchRing(size, members, PLANS.indexOf(plan)) ?? arrangement;
   }
   // If nothing fits, give up the regions' frames, and then show a part of a larger stage.
   if (members.regions?.length) return arrangeBoxes(size, { ...members, regions: [] });

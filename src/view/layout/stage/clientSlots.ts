@@ -71,12 +71,16 @@ export function slotOf({ box }: ClientLayout, { clientSlotSize }: StageSizes): B
   return boxCentredAt(centreOf(box), clientSlotSize);
 }
 
-/** The first of the replica's slots that is outside the ring, and covers no figure and no link. */
+/**
+ * The first of the replica's slots that is outside the ring, and covers no figure and no link. With `otherSides`, the
+ * slot has to stay clear only of the replicas on each other side of a partition, and of the links between them.
+ */
 export function placeClient(
   clientId: ClientId,
   anchor: ReplicaLayout,
   { size, sizes, replicas, reservedBoxes }: Surroundings,
   otherClients: readonly ClientLayout[],
+  otherSides?: readonly (readonly Point[])[],
 ): ClientLayout | undefined {
   const middle = centreOf(boundsOf(replicas));
   const outward = { x: anchor.x > middle.x + 1 ? 1 : -1, y: anchor.y < middle.y - 1 ? -1 : 1 };
@@ -86,8 +90,9 @@ export function placeClient(
     ...otherClients.map((client) => slotOf(client, sizes)),
     ...reservedBoxes,
   ];
-  const corners = [...replicas, ...reservedBoxes.slice(0, 1).map(centreOf)];
-  const [links, ring] = [linesBetween(corners), polygonHull(corners.map(({ x, y }) => [x, y]))];
+  const shapes = otherSides ?? [[...replicas, ...reservedBoxes.slice(0, 1).map(centreOf)]];
+  const links = shapes.flatMap(linesBetween);
+  const hulls = shapes.map((corners) => polygonHull(corners.map(({ x, y }) => [x, y])));
   const freeSlot = SLOTS.map(([across, down]): Box => {
     const x = anchor.x + outward.x * across * ((sizes.width + width) / 2 + linkLength);
     const y = anchor.y + outward.y * down * ((sizes.height + height) / 2 + linkLength);
@@ -100,7 +105,7 @@ export function placeClient(
   }).find(
     (slot) =>
       gapBetween(slot, anchor.box) >= linkLength - 1 &&
-      !(ring && polygonContains(ring, [slot.x, slot.y])) &&
+      !hulls.some((hull) => hull && polygonContains(hull, [slot.x, slot.y])) &&
       takenBoxes.every((taken) => gapBetween(slot, taken) >= MIN_FIGURE_GAP) &&
       links.every((link) => !segmentIntersectsBox(link, inflateBox(slot, MIN_FIGURE_GAP / 2))),
   );

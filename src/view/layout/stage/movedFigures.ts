@@ -1,5 +1,6 @@
 /** The two things that take a figure out of its slot: a partition moves clients, and the user drags a replica. */
 
+import { groupBy } from "../../../base/groupBy.ts";
 import type { Address, ReplicaId } from "../../../base/ids.ts";
 import { ZERO } from "../../../base/units.ts";
 import { partitionGroupIndex } from "../faults/partitionGroups.ts";
@@ -10,9 +11,9 @@ import type { ClientHome, StageInput } from "./stageInput.ts";
 
 /** The members on the client's side of a partition, in the order in which the client tries them. */
 export function listReachableReplicas({ clientId, homeReplica }: ClientHome, input: StageInput): readonly ReplicaId[] {
-  const { ring, groups, unlinkedIds = [], absentIds = [] } = input;
+  const { ring, groups, unlinkedIds = [], standInIds = [], absentIds = [] } = input;
   return ring
-    .filter((id) => !unlinkedIds.includes(id) && !absentIds.includes(id))
+    .filter((id) => ![...unlinkedIds, ...standInIds, ...absentIds].includes(id))
     .filter((id) => partitionGroupIndex(groups, id) === partitionGroupIndex(groups, clientId))
     .sort((a, b) => Number(a < homeReplica) - Number(b < homeReplica) || a - b);
 }
@@ -27,15 +28,28 @@ export function moveClientsToTheirSides(arrangement: Arrangement, input: StageIn
     const ids = home && sideOf(anchorReplica) !== sideOf(clientId) ? listReachableReplicas(home, input) : [];
     return [...ids, anchorReplica].flatMap((id) => replicas.filter(({ replicaId }) => replicaId === id));
   };
-  let { clients } = arrangement;
   if (clientPlaces !== "beside") {
-    const anchored = clients.flatMap((client, index) =>
+    const anchored = arrangement.clients.flatMap((client, index) =>
       listAnchors(client, index)
         .slice(0, 1)
         .map((anchor) => ({ ...client, anchor })),
     );
-    return { ...arrangement, clients: placeAtEdges(arrangement, anchored, clientPlaces) };
+    // A row cannot be on every side, so its clients join their replicas if they all find a slot.
+    const sides = clientPlaces === "row" ? groupBy(replicas, ({ replicaId }) => `${sideOf(replicaId)}`) : [];
+    const joined: ClientLayout[] = [];
+    for (const { clientId, anchor } of sides.length > 1 ? anchored : []) {
+      const otherSides = sides.filter((side) => !side.includes(anchor));
+      const [client] = [
+        anchor,
+        ...replicas.filter(({ replicaId }) => sideOf(replicaId) === sideOf(anchor.replicaId)),
+      ].flatMap((neighbour) => placeClient(clientId, neighbour, arrangement, joined, otherSides) ?? []);
+      if (client !== undefined) joined.push(client);
+    }
+    return joined.length === anchored.length
+      ? { ...arrangement, clients: joined, clientPlaces: "beside" }
+      : { ...arrangement, clients: placeAtEdges(arrangement, anchored, clientPlaces) };
   }
+  let { clients } = arrangement;
   for (const [index, client] of arrangement.clients.entries()) {
     const [movedClient = client] = listAnchors(client, index)
       .slice(0, -1)

@@ -51,8 +51,10 @@ export interface StageInput extends StageMembers {
   readonly groups: readonly (readonly Address[])[];
   /** The groups of a partition that the user is about to create, whose line is drawn faintly. */
   readonly plannedGroups?: readonly (readonly Address[])[] | undefined;
-  /** Removed replicas and stand-ins, which have no links and no clients. */
+  /** Removed replicas, which have no links and no clients. */
   readonly unlinkedIds?: readonly ReplicaId[];
+  /** Stand-ins have no clients. */
+  readonly standInIds?: readonly ReplicaId[];
   /** Replicas whose slot is empty, and those of them that a lesson has announced. */
   readonly absentIds?: readonly ReplicaId[];
   readonly announcedIds?: readonly ReplicaId[];
@@ -89,9 +91,8 @@ export function buildStageInput(frame: Frame, scope: StageScope = "all"): StageI
     .filter((region) => region.replicas.length > 0);
   return {
     ring: orderByRegion(ids, regions),
-    unlinkedIds: replicas.flatMap(({ replicaId, membership }) =>
-      membership === "removed" || membership === "standIn" ? replicaId : [],
-    ),
+    unlinkedIds: replicas.flatMap(({ replicaId, membership }) => (membership === "removed" ? replicaId : [])),
+    standInIds: replicas.flatMap(({ replicaId, membership }) => (membership === "standIn" ? replicaId : [])),
     clients: frame.clients.map((client) => {
       // A removed replica's client moves straight to the position it will have after that replica has left.
       const next = voters.find((id) => id >= client.homeReplica) ?? voters[0] ?? client.homeReplica;

@@ -4,7 +4,17 @@ import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
 import type { ControllerBox } from "../controller/controllerPlacement.ts";
 import type { computePartitionBoundary, PartitionBoundary } from "../faults/partitionBoundary.ts";
 import { partitionGroupIndex } from "../faults/partitionGroups.ts";
-import { type Box, inflateBox, linesBetween, type Point, type Segment, segmentsOf } from "../geometry.ts";
+import {
+  type Box,
+  boundsOf,
+  boxCentredAt,
+  cornersOf,
+  inflateBox,
+  linesBetween,
+  type Point,
+  type Segment,
+  segmentsOf,
+} from "../geometry.ts";
 import { type LinkLayout, labelLinks } from "../network/linkLabels.ts";
 import {
   type DrawnLink,
@@ -22,12 +32,13 @@ import type { StageInput } from "./stageInput.ts";
 import type { StageSize } from "./stageSizes.ts";
 
 /** The position of every element, in stage units. */
-export interface StageLayout extends Pick<Arrangement, "size" | "sizes" | "replicas" | "clients" | "regions"> {
+export interface StageLayout
+  extends Pick<Arrangement, "size" | "sizes" | "replicas" | "clients" | "clientPlaces" | "regions"> {
   /** Replicas that a lesson mentions before they join. */
   readonly announcedReplicas: readonly ReplicaLayout[];
   readonly controller: ControllerBox | undefined;
-  /** True if the clients are in a row or in columns, where their links are only drawn on demand. */
-  readonly hasEdgeClients: boolean;
+  /** True if the clients are in side columns, where their links are only drawn on demand. */
+  readonly hasClientColumns: boolean;
   readonly links: readonly LinkLayout[];
   readonly partitionBoundary: PartitionBoundary | undefined;
   /** The line of a partition that the user is about to create. */
@@ -45,6 +56,8 @@ const MAX_REPLICAS_WITH_CURVES = 9;
 /** The space between a box and a link that curves around it, in which a partition line can pass. */
 const CURVE_CLEARANCE = 10;
 
+const PARTITION_CLEARANCE = { width: 12, height: 12 };
+
 /** Without `tracePartition`, which is loaded lazily, the layout has no partition lines. */
 export function computeStageLayout(
   size: StageSize,
@@ -61,27 +74,39 @@ export function computeStageLayout(
     ...slots.reservedBoxes,
     ...slots.regions.map(({ label }) => label),
   ]);
-  const restingLinks = listLinks(figures, input, createPathLookup(figures, [], []));
-  const partitionBoundary = tracePartition?.(groups, figures, restingLinks, fixedObstacles);
-  const pathBetween = createPathLookup(figures, partitionBoundary?.lines.flatMap(segmentsOf) ?? [], groups);
+  const trace = (sides: StageInput["groups"], passesOwnSide = false) => {
+    const links = listLinks(figures, input, createPathLookup(figures, [], sides, passesOwnSide));
+    return tracePartition?.(sides, figures, links, fixedObstacles);
+  };
+  // In a flat ring, the two sides' curves can cross, which leaves no way for a line. Straighter links leave one.
+  const curvedBoundary = groups.length > 0 ? trace(groups) : undefined;
+  const straightBoundary = curvedBoundary?.lines.length === 0 ? trace(groups, true) : undefined;
+  const passesOwnSide = Boolean(straightBoundary?.lines.length);
+  const partitionBoundary = passesOwnSide ? straightBoundary : curvedBoundary;
+  const pathBetween = createPathLookup(
+    figures,
+    partitionBoundary?.lines.flatMap(segmentsOf) ?? [],
+    groups,
+    passesOwnSide,
+  );
+  const avoidedBoxes = [
+    ...(partitionBoundary?.lines.flat() ?? []).map((point) => boxCentredAt(point, PARTITION_CLEARANCE)),
+    ...slots.regions.flatMap(({ box }) => segmentsOf([...cornersOf(box), box]).map(({ a, b }) => boundsOf([a, b]))),
+  ].map((box) => inflateBox(box, 1));
   const drawnLinks = listLinks(figures, input, pathBetween, true);
   return {
-    ...labelLinks(
-      drawnLinks,
-      input,
-      addObstacles(fixedObstacles, [partitionBoundary?.label]),
-      partitionBoundary?.lines ?? [],
-    ),
+    ...labelLinks(drawnLinks, input, addObstacles(fixedObstacles, [partitionBoundary?.label]), avoidedBoxes),
     size,
     sizes: slots.sizes,
     replicas,
     announcedReplicas,
     clients: slots.clients,
+    clientPlaces: slots.clientPlaces,
     regions: slots.regions,
     controller,
-    hasEdgeClients: slots.clientPlaces !== "beside",
+    hasClientColumns: slots.clientPlaces === "columns",
     partitionBoundary,
-    plannedBoundary: tracePartition?.(plannedGroups, figures, restingLinks, fixedObstacles),
+    plannedBoundary: plannedGroups.length > 0 ? trace(plannedGroups) : undefined,
     pathBetween,
   };
 }
@@ -113,18 +138,22 @@ function listLinks(
   });
 }
 
-/** Returns a function for the path between two figures. It computes each path once, when it is needed. */
+/**
+ * Returns a function for the path between two figures. It computes each path once, when it is needed. With
+ * `passesOwnSide`, a link within a side of a partition may pass under the other boxes of that side.
+ */
 function createPathLookup(
   { size, replicas, clients, clientPlaces, controller }: StageFigures,
   partitionLines: readonly Segment[],
   groups: StageInput["groups"],
+  passesOwnSide: boolean,
 ): StageLayout["pathBetween"] {
   const boxByAddress = new Map<Address, Box>([
     ...replicas.map(({ replicaId, box }) => [replicaId, box] as const),
     ...clients.map(({ clientId, box }) => [clientId, box] as const),
     ...(controller ? [[CONTROLLER, controller] as const] : []),
   ]);
-  const avoidedBoxes = replicas.length > MAX_REPLICAS_WITH_CURVES ? [] : replicas.map(({ box }) => box);
+  const avoidedReplicas = replicas.length > MAX_REPLICAS_WITH_CURVES ? [] : replicas;
   const pathCache = new Map<string, LinkPath>();
   return (from, to) => {
     const name = `${from}-${to}`;
@@ -132,8 +161,13 @@ function createPathLookup(
     const [first, second] = orderEndpoints(from, to);
     const [a, b] = [boxByAddress.get(first), boxByAddress.get(second)];
     if (a === undefined || b === undefined || a === b) return undefined;
-    const otherBoxes = avoidedBoxes.flatMap((box) => (box === a || box === b ? [] : inflateBox(box, CURVE_CLEARANCE)));
-    const areOnSameSide = partitionGroupIndex(groups, from) === partitionGroupIndex(groups, to);
+    const isOnOwnSide = (address: Address) =>
+      partitionGroupIndex(groups, from) === partitionGroupIndex(groups, address);
+    const areOnSameSide = isOnOwnSide(to);
+    const isStraighter = passesOwnSide && areOnSameSide;
+    const otherBoxes = avoidedReplicas
+      .filter(({ replicaId, box }) => box !== a && box !== b && !(isStraighter && isOnOwnSide(replicaId)))
+      .map(({ box }) => inflateBox(box, isStraighter ? 1.5 * CURVE_CLEARANCE : CURVE_CLEARANCE));
     // A curve must stay on the stage, and a link within one group must not cross the partition line.
     const isAllowed = (bentPath: LinkPath) =>
       flattenPath(bentPath).every(({ b: { x, y } }) => Math.min(x, y, size.width - x, size.height - y) >= 0) &&
@@ -146,12 +180,11 @@ function createPathLookup(
   };
 }
 
-/** The centre of a tag such as "your guess": in the middle of the space above a replica's log and other rows. */
+/** The centre of a tag such as "your guess": above a replica's rows or, if a followed item may be there, on its top edge. */
 export function findTagPoint({ replicas, sizes }: StageLayout, id: number | undefined): Point | undefined {
   const replica = replicas.find(({ replicaId }) => replicaId === id);
-  const { body, rows } = sizes;
-  const freeHeight = body.height - rows.copy - rows.log - rows.index - rows.note;
-  return replica && { x: replica.x, y: replica.box.y + body.y + freeHeight / 2 };
+  const { body, freeHeight, isFollowing } = sizes;
+  return replica && { x: replica.x, y: replica.box.y + (isFollowing ? 1 : body.y + freeHeight / 2) };
 }
 
 /** The key of the link between two replicas or clients, which is the same for both directions. */

@@ -78,13 +78,15 @@ export interface BoxNeeds {
 }
 
 /** The heights of the rows between header and footer. A row that does not fit has 0. */
-export type BoxRows = Readonly<Record<"vectors" | "copy" | "log" | "index" | "note", number>>;
+type BoxRows = Readonly<Record<"vectors" | "copy" | "log" | "index" | "note", number>>;
 
 export interface StageSizes extends BoxSize {
   readonly scope: StageScope;
   /** The area of the rows, from the box's upper left corner. */
   readonly body: Box;
   readonly rows: BoxRows;
+  /** The height above the other rows, which the vectors fill if they fit. */
+  readonly freeHeight: number;
   readonly textSize: number;
   /** True if a line of the box fits only one short phrase. */
   readonly isTerse: boolean;
@@ -147,7 +149,7 @@ function sizeClient(box: BoxSize, { isFollowing = false, scope }: BoxNeeds): Cli
   }
   const hasClientCaption = isFollowing && box.footerHeight > 0 && box.name !== "micro";
   const nameSize = { width: box.width >= MIN_WORDY_WIDTH ? 66 : 40, height: 26 };
-  const clientSize = hasClientCaption ? { width: 74, height: 62 } : nameSize;
+  const clientSize = hasClientCaption ? { width: 78, height: 62 } : nameSize;
   return { clientSize, clientSlotSize: clientSize, hasClientCaption };
 }
 
@@ -168,12 +170,14 @@ export function computeStageSizes(box: BoxSize, needs: BoxNeeds): StageSizes {
     log: wantsLog ? cellHeight + 6 + (hasLog && hasMarks && !isTerse ? APPLIED_MARK_HEIGHT : 0) : 0,
     note: hasMarks ? TEXT_ROW_HEIGHT : 0,
   };
+  const rows = allocateRows(body.height, wantedRows, isAboutLogs || hasMarks);
   return {
     ...box,
     ...sizeClient(box, needs),
     scope,
     body,
-    rows: allocateRows(body.height, wantedRows, isAboutLogs || hasMarks),
+    rows,
+    freeHeight: body.height - rows.copy - rows.log - rows.index - rows.note,
     textSize: isLarge ? 15 : SMALL_TEXT_SIZE,
     isTerse,
     cellWidth,

@@ -15,7 +15,7 @@ export interface IndexState {
   /** What searches see of it, such as "120 indexed, 3 s left". */
   readonly searchableText: string;
   /**
-   * Each replaces both texts on a small card: `shortText` has about sixteen characters, and `shortestText` about ten.
+   * Each replaces both texts in a small box: `shortText` has about sixteen characters, and `shortestText` about ten.
    */
   readonly shortText: string;
   readonly shortestText: string;
@@ -72,7 +72,7 @@ function describeRebuild(rebuild: IndexRebuild, vectors: number, now: Micros, wi
   return { ...common, searchableText, shortText, progress: 1 - shareLeft };
 }
 
-/** Texts that are short enough for a narrow card as they are. */
+/** Texts that are short enough for a narrow box as they are. */
 function shortTexts(
   searchableText: string,
   shortestText: string,

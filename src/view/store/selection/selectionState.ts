@@ -20,7 +20,7 @@ export type HypotheticalChange =
 
 export interface SelectionState {
   readonly selection: Selection | undefined;
-  /** The replica under the pointer or with the focus, whose card shows all details. */
+  /** The replica under the pointer or with the focus, which the timeline emphasises. */
   readonly hoveredReplica: ReplicaId | undefined;
   /** The message under the pointer, which the stage and the message diagram both highlight. */
   readonly hoveredMessage: number | undefined;

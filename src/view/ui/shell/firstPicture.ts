@@ -119,7 +119,7 @@ export function showStartupScreen(root: HTMLElement, frames: FrameSource): Start
       message: undefined,
       focusStops: resolveTabStops(frame),
       linksToSever: new Set(),
-      readsLogs: false,
+      showsLogTerms: false,
       scope,
     }),
   });

@@ -74,7 +74,7 @@ it("keeps each label nearest to its own link or tethers it there, with its arrow
   });
   const property = fc.property(cases, ({ size, scope, kind, count, isFollowing, width, progresses }) => {
     const layout = layOut(size, scope, kind, count, isFollowing);
-    const drawnLinks = layout.links.filter(({ from }) => !(layout.hasEdgeClients && isClient(from)));
+    const drawnLinks = layout.links.filter(({ from }) => !(layout.hasClientColumns && isClient(from)));
     const ends = [
       ...layout.replicas.map(({ replicaId }) => replicaId),
       ...layout.clients.map(({ clientId }) => clientId),

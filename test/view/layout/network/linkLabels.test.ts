@@ -14,7 +14,7 @@ function busyLinks(width: number, height: number, replicaCount: number, leader: 
   );
   const layout = layOutStage({ width, height }, { ring: ids, clients, groups: [], scope: "plain", hasLog: true });
   // The lines of clients in columns are not drawn.
-  const links = layout.links.filter(({ from }) => !(layout.hasEdgeClients && isClient(from)));
+  const links = layout.links.filter(({ from }) => !(layout.hasClientColumns && isClient(from)));
   const led = links.filter(({ from, to }) => !isClient(from) && (from === leader || to === leader));
   return { links, busy: [...led, ...links.filter(({ from }) => isClient(from))] };
 }

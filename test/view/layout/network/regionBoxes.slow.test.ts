@@ -51,7 +51,8 @@ describe.each(stages)("regions on $name", (stage) => {
       for (const id of replicaIds(count)) {
         const place = placeOf(layout, id);
         const isOwn = replicas.includes(id);
-        const clients = layout.hasEdgeClients ? [] : layout.clients.filter(({ anchorReplica }) => anchorReplica === id);
+        const clients =
+          layout.clientPlaces !== "beside" ? [] : layout.clients.filter(({ anchorReplica }) => anchorReplica === id);
         for (const part of [place.box, ...clients.map(({ box }) => box)]) {
           expect(isOwn ? encloses(box, part) : overlapArea(box, part) === 0, `${name}, r${id}`).toBe(true);
           expect(overlapArea(label, part), `${name}, r${id}`).toBe(0);

@@ -11,6 +11,7 @@ import { caseCount } from "../../../support/cases.ts";
 import {
   buildLayoutInput,
   findLayoutOverlaps,
+  findWrongPartitionCrossings,
   layOutStage,
   listRingPartitions,
   TEST_STAGE_SIZES,
@@ -179,16 +180,12 @@ it("does not curve a client's message across a partition to reach a replica on i
   expect(bent.filter(({ partitionFraction }) => partitionFraction !== undefined)).toEqual([]);
 });
 
-it("sorts a row of clients by the sides of a partition", () => {
-  const cast = buildLayoutInput(9, 3, "plain");
-  const orderOf = (groups: typeof cast.groups) =>
-    layOutStage({ ...PHONE, height: 400 }, { ...cast, groups })
-      .clients.toSorted((a, b) => a.box.x - b.box.x)
-      .map(({ anchorReplica }) => anchorReplica);
-  expect([orderOf([]), orderOf([[replicaId(8), clientId(3)]])]).toEqual([
-    [1, 2, 3],
-    [8, 1, 2],
-  ]);
+it("moves a row of clients to their own sides of a partition", () => {
+  const [stage, cast] = [{ ...PHONE, height: 400 }, buildLayoutInput(9, 3, "plain")];
+  const cut = withPartition(cast, [replicaIds(4)]);
+  const layout = layOutStage(stage, cut);
+  expect([layOutStage(stage, cast).clientPlaces, layout.clientPlaces]).toEqual(["row", "beside"]);
+  expect([layout.partitionBoundary?.lines.length, findWrongPartitionCrossings(layout, cut)]).toEqual([1, []]);
 });
 
 it("gives 50 replicas and 100 clients plain boxes that do not overlap", () => {
@@ -242,7 +239,7 @@ describe("the contents of the boxes", () => {
   it.each([3, 9])("uses columns for 35 clients with %i replicas", (count) => {
     for (const stage of [DESK, PHONE, { width: 683, height: 249 }]) {
       const layout = layOutStage(stage, buildLayoutInput(count, 35));
-      expect([layout.hasEdgeClients, layout.clients.length, findLayoutOverlaps(layout)]).toEqual([true, 35, []]);
+      expect([layout.hasClientColumns, layout.clients.length, findLayoutOverlaps(layout)]).toEqual([true, 35, []]);
     }
   });
 });

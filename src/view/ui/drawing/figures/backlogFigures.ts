@@ -17,7 +17,6 @@ import {
   writeText,
 } from "./domUpdates.ts";
 
-const QUEUE_TOOLTIP = `Queue (${METRIC_NAMES.queue}): the writes that this replica has yet to confirm. The pile is full at 1,000.`;
 const LAG_TOOLTIP = `Lag (${METRIC_NAMES.lag}): the age of the oldest write that this replica has not applied. The bar is full at 10 s.`;
 
 /** The pile's distance from the edges of the box, and the space above it for its count. */
@@ -28,7 +27,7 @@ const MIN_SLAB_HEIGHT = 4;
 const WORD_LENGTH = 44;
 
 function createQueuePile(parent: Element) {
-  const element = appendHtml(parent, "div", "stage-pile", { title: QUEUE_TOOLTIP });
+  const element = appendHtml(parent, "div", "stage-pile");
   const drawing = appendSvg(element, "svg");
   const word = appendSvg(drawing, "text", "faint centred");
   const slabs = appendSvg(drawing, "path", "stage-slabs");
@@ -47,11 +46,12 @@ function createQueuePile(parent: Element) {
   const draw = (queue: QueueView | undefined): void => {
     setVisible(element, queue !== undefined);
     if (queue === undefined) return;
+    writeAttribute(element, "title", `Queue (${METRIC_NAMES.queue}): ${queue.meaning}. The pile is full at 1,000.`);
     const height = PILE_SCALE(queue.depth) * (size.height - COUNT_HEIGHT);
     const slabCount = Math.min(queue.depth, Math.max(1, Math.floor(height / MIN_SLAB_HEIGHT)));
-    const tops = scaleBand(range(slabCount), [size.height - height, size.height])
-      .paddingInner(0.25)
-      .align(1);
+    const tops = scaleBand(range(slabCount), [size.height - height, size.height]).paddingInner(
+      slabCount > 1 ? 0.25 : 0,
+    );
     const slabPath = (slab: number): string =>
       `M1 ${tops(slab)?.toFixed(1)}h${size.width - 2}v${tops.bandwidth().toFixed(1)}H1z`;
     writeAttributes(slabs, {

@@ -6,6 +6,7 @@ import type { ClientFrame, OperationFrame } from "../../../../model/protocol/req
 import { OUTCOME_WORDS } from "../../../../model/protocol/requests/outcomes.ts";
 import type { ClientLayout } from "../../../layout/stage/clientSlots.ts";
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
+import { isRoomyBox } from "../../../layout/stage/stageSizes.ts";
 import { displayName } from "../../../names/shownNames.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
 import {
@@ -120,7 +121,7 @@ const MIN_FULL_NAME_WIDTH = 64;
 const MIN_NAME_HEIGHT = 15;
 const MIN_CAPTION_HEIGHT = 40;
 /** The widest margin around a box that also reacts to touch. */
-const MAX_TOUCH_MARGIN = 7;
+const MAX_TOUCH_MARGIN = 4;
 /** Throttles text changes so that they can be read. */
 const TEXT_UPDATE_INTERVAL_MS = 700;
 
@@ -145,11 +146,11 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   let isBrief = false;
   let textUpdatedAt = Number.NEGATIVE_INFINITY;
 
-  const applyLayout = ({ box }: ClientLayout, { size, sizes, hasEdgeClients }: StageLayout) => {
+  const applyLayout = ({ box }: ClientLayout, { size, sizes, hasClientColumns }: StageLayout) => {
     // The position is a transform, so that a client moves smoothly to its new side when a partition separates it from
     // its home.
     writeStyle(element, "transform", `translate(${Math.round(box.x)}px, ${Math.round(box.y)}px)`);
-    writeStyle(element, "--touch", `${hasEdgeClients ? 0 : MAX_TOUCH_MARGIN}px`);
+    writeStyle(element, "--touch", `${hasClientColumns ? 0 : MAX_TOUCH_MARGIN}px`);
     writeBox(element, { width: box.width, height: box.height });
     isPlainDetail = sizes.scope !== "all";
     isBrief = !sizes.hasClientCaption || box.height < MIN_CAPTION_HEIGHT;
@@ -159,7 +160,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
       // A caption that appears on demand extends towards the middle of the stage.
       "data-above": box.y > size.height / 2 ? "" : undefined,
       "data-align": box.x > size.width / 2 ? "end" : "start",
-      "data-small": box.height < MIN_CAPTION_HEIGHT ? "" : undefined,
+      "data-small": box.height < MIN_CAPTION_HEIGHT || !isRoomyBox(sizes) ? "" : undefined,
     });
     setVisible(name, box.height >= MIN_NAME_HEIGHT);
     writeText(name, box.width >= MIN_FULL_NAME_WIDTH ? formatClientName(clientId) : displayName(clientId));

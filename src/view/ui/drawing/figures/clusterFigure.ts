@@ -50,7 +50,7 @@ export interface StageUiState extends MessageUiState {
   readonly linksToSever: ReadonlySet<string>;
   readonly scope: StageScope;
   /** True while the narration refers to the logs, whose cells then show their terms. */
-  readonly readsLogs: boolean;
+  readonly showsLogTerms: boolean;
   /** True in a lesson about logs, which then stay when the vectors no longer fit. */
   readonly isAboutLogs?: boolean;
   /** Loaded lazily. The boxes are empty until then. */
@@ -203,7 +203,7 @@ export class ClusterFigure {
   }
 
   #buildInput(frame: Frame, size: StageSize, uiState: StageUiState): StageInput {
-    const { scope, plannedGroups, readsLogs, isAboutLogs, drag, reservedPlaces, following } = uiState;
+    const { scope, plannedGroups, showsLogTerms, isAboutLogs, drag, reservedPlaces, following } = uiState;
     const lazy = this.#lazyFeatures;
     const members = buildStageInput(frame, scope);
     const input = lazy?.withExtraLatencies(lazy.withReservedPlaces(members, reservedPlaces), frame, drag) ?? members;
@@ -212,7 +212,7 @@ export class ClusterFigure {
       controller:
         frame.controller && lazy?.placeController(size, input.ring.length, frame.controller.group !== undefined),
       plannedGroups,
-      showsLogTerms: readsLogs,
+      showsLogTerms,
       isAboutLogs: isAboutLogs === true || input.isAboutLogs === true,
       isFollowing: following !== undefined,
     };
@@ -230,7 +230,7 @@ export class ClusterFigure {
     this.#labelledLinks.clear();
     this.#linkLabels = [];
     writeAttribute(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
-    writeAttribute(this.#surface, "data-crowd", layout.hasEdgeClients ? "" : undefined);
+    writeAttribute(this.#surface, "data-crowd", layout.hasClientColumns ? "" : undefined);
     writeAttribute(this.#surface, "data-dense", layout.replicas.length > SMALL_CLUSTER_SIZE ? "" : undefined);
     this.#links.update(layout.links).each((figure, link) => figure.applyLayout(link, view.isTouch));
     this.#clients.update(layout.clients).each((figure, client) => figure.applyLayout(client, layout));

@@ -6,23 +6,24 @@
 import { scaleBand } from "d3";
 import { plural } from "../../../../base/formatText.ts";
 import { ZERO } from "../../../../base/units.ts";
-import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
+import { isRoomyBox, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { formatCount } from "../../../store/format.ts";
-import { buildLagSpan, describeLag } from "./backlogText.ts";
+import { describeLag } from "./backlogText.ts";
+import type { BoxContent } from "./boxContent.ts";
 import { appendSvg, writeAttribute } from "./domUpdates.ts";
 import { FlickerFilter } from "./flickerFilter.ts";
 import { ENVELOPE_SIZE, envelopePaths } from "./hintIcon.ts";
 import type { LeaderlessViewModel, ReplicationProgress } from "./leaderlessViewModel.ts";
 import { createRecentItemsRow } from "./recentItemsRow.ts";
-import { type BoxContent, buildLostSpan, type ReplicaBox, type ReplicaUiState } from "./replicaBox.ts";
+import type { ReplicaBox, ReplicaUiState } from "./replicaBox.ts";
 import { repeatPath, type TextSpan } from "./textLine.ts";
 
 /** The envelope has the coordinator's colour. */
-function buildHintSpan({ hints, hue, isStandIn }: LeaderlessViewModel, { isTerse }: StageSizes): TextSpan {
+function buildHintSpan({ hints, hue, isStandIn }: LeaderlessViewModel, sizes: StageSizes): TextSpan {
   if (hints === undefined) return { text: isStandIn ? "empty" : "" };
   const [filled, hollow] = envelopePaths(ENVELOPE_SIZE.width, ENVELOPE_SIZE.height);
   return {
-    text: `${isTerse ? formatCount(hints.count) : plural(hints.count, "hint")} ${hints.receivers}`,
+    text: `${isRoomyBox(sizes) ? plural(hints.count, "hint") : formatCount(hints.count)} ${hints.receivers}`,
     icons: { kind: "envelope", ...ENVELOPE_SIZE, filled, hollow, hue, isCentred: true },
   };
 }
@@ -52,25 +53,25 @@ function describeRole(model: LeaderlessViewModel, sizes: StageSizes, isSlowMotio
 function buildLeaderlessContent(model: LeaderlessViewModel, sizes: StageSizes, uiState: ReplicaUiState): BoxContent {
   const { isDown, isStandIn, missingCount, replication: progress, hue, note } = model;
   const lag = model.lag?.duration === 0 && (isDown || missingCount > 0) ? undefined : model.lag;
-  const lagSpan = lag ? buildLagSpan(lag, sizes) : { text: "" };
-  const lostSpan = buildLostSpan(isDown || isStandIn ? 0 : uiState.lostCount, sizes);
   return {
     ...model,
     look: isDown ? "dead" : isStandIn ? "standIn" : "peer",
     hue: model.unsettledHue ?? "settled",
     role: describeRole(model, sizes, uiState.isSlowMotion),
+    isRoleObvious: false,
+    tally: undefined,
+    lostCount: isDown || isStandIn ? 0 : uiState.lostCount,
     term: undefined,
     timer: undefined,
     // The followed item's label counts its own hints, and a second count would seem to contradict it.
     notes: sizes.isFollowing ? [] : [buildHintSpan(model, sizes)],
     details: [...(progress ? listProgressSpans(progress, hue) : []), { text: note, className: "faint" }],
-    footer: [
-      ...(lag?.isLong ? [lagSpan, lostSpan] : [lostSpan, lagSpan]),
-      // The count includes versions that were never acknowledged, so it does not say "stale".
-      { text: missingCount > 0 && !lag?.isLong ? `lacks ${formatCount(missingCount)}` : "" },
-    ],
+    // The count includes versions that were never acknowledged, so it does not say "stale".
+    footer: [{ text: missingCount > 0 ? `lacks ${formatCount(missingCount)}` : "" }],
     lag,
-    queue: isStandIn ? undefined : { depth: missingCount, isBlocked: false },
+    queue: isStandIn
+      ? undefined
+      : { depth: missingCount, isBlocked: false, meaning: "the items whose newest version this replica lacks" },
   };
 }
 

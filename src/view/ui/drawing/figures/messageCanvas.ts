@@ -25,7 +25,7 @@ import { defaultTermHue, type TermHues } from "./termHues.ts";
 
 /** The picture in which messages move: the stage, or the row of one shard. */
 export interface MessageArea
-  extends Pick<StageLayout, "size" | "hasEdgeClients" | "links" | "partitionBoundary" | "pathBetween"> {
+  extends Pick<StageLayout, "size" | "hasClientColumns" | "links" | "partitionBoundary" | "pathBetween"> {
   readonly sizes: Pick<StageSizes, "isTerse" | "messageScale">;
 }
 
@@ -179,7 +179,7 @@ export class MessageCanvas {
       const path = layout.pathBetween(from, to);
       if (path === undefined) continue;
       messages.push(placeMessage(flight, path, frame, this.#hues));
-      if (layout.hasEdgeClients || !(isClient(from) || isClient(to))) continue;
+      if (layout.hasClientColumns || !(isClient(from) || isClient(to))) continue;
       const key = undirectedLinkKey(from, to);
       if (drawnLinkKeys.has(key)) continue;
       // When a client talks to a replica that is not beside it, the line between them is drawn only during the message.

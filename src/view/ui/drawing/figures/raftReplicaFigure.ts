@@ -3,13 +3,14 @@
 import { plural } from "../../../../base/formatText.ts";
 import { ZERO } from "../../../../base/units.ts";
 import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
-import { buildLagSpan, describeLag } from "./backlogText.ts";
+import { describeLag } from "./backlogText.ts";
+import type { BoxContent } from "./boxContent.ts";
 import { FlickerFilter } from "./flickerFilter.ts";
 import { createLogFigure, type LogFigureView } from "./logFigure.ts";
 import { buildQuorumIcons } from "./membershipIndicators.ts";
-import { type BoxContent, buildLostSpan, type ReplicaBox, type ReplicaUiState } from "./replicaBox.ts";
+import type { ReplicaBox, ReplicaUiState } from "./replicaBox.ts";
 import type { ReplicaViewModel } from "./replicaViewModel.ts";
-import { repeatPath, type TextSpan } from "./textLine.ts";
+import { repeatPath } from "./textLine.ts";
 
 /** The election is near when this share of the timeout is left. */
 const URGENT_COUNTDOWN = 0.2;
@@ -36,60 +37,62 @@ function describeRole(model: ReplicaViewModel, { scope, name }: StageSizes): str
   return shape === "leader" || shape === "dead" || isSpelledOut ? roleText : shape;
 }
 
-/** One diamond for each vote that the candidate needs, filled once it has the vote. */
-function listVoteSpans({ votes, hue }: ReplicaViewModel, { footerHeight, body }: StageSizes): readonly TextSpan[] {
-  if (votes === undefined) return [];
+/** One diamond for each vote that a candidate needs, filled once it has the vote, or one square for each voter. */
+function buildTally({ votes, voterTallies, hue }: ReplicaViewModel, sizes: StageSizes): BoxContent["tally"] {
+  const [width, height] = [sizes.body.width - 8, sizes.footerHeight - 3];
+  if (voterTallies.length > 0) {
+    const words = voterTallies.length === 1 ? [`needs ${voterTallies[0]?.needed}`] : [];
+    return { icons: buildQuorumIcons(voterTallies, Math.min(84, width), height), words };
+  }
+  if (votes === undefined) return undefined;
   const count = Math.max(votes.needed, votes.held);
-  const step = Math.min(footerHeight - 3, (body.width - 4) / count);
+  const step = Math.min(height, width / count);
   const radius = step / 2 - 1.5;
   const diamond = (x: number) => `M${x + step / 2} 1.5l${radius} ${radius}l${-radius} ${radius}l${-radius} ${-radius}Z`;
   const filled = repeatPath(diamond, step, 0, votes.held);
   const hollow = repeatPath(diamond, step, votes.held, count - votes.held);
   const icons = { kind: "votes", width: step * count, height: step, filled, hollow, hue } as const;
-  return [{ text: "", icons }, { text: `${votes.held} of ${votes.needed}` }, { text: "votes" }];
-}
-
-function listLeaderSpans(model: ReplicaViewModel, { footerHeight, body }: StageSizes): readonly TextSpan[] {
-  const { voterTallies, writeWait, vectorCount } = model;
-  if (voterTallies.length > 0)
-    return [
-      { text: "", icons: buildQuorumIcons(voterTallies, Math.min(84, body.width - 6), footerHeight - 3) },
-      { text: voterTallies.length === 1 ? `needs ${voterTallies[0]?.needed}` : "", className: "muted" },
-    ];
-  return [{ text: writeWait === "" ? plural(vectorCount, "vector") : `writes wait ${writeWait}`, className: "muted" }];
+  return { icons, words: [`${votes.held} of ${votes.needed}`, "votes"] };
 }
 
 /** `model` has no lag and no queue while they are too short-lived to show. */
 function buildRaftContent(model: ReplicaViewModel, sizes: StageSizes, uiState: ReplicaUiState): BoxContent {
-  const { shape, nonVoter, lag, lossText, note, isInSync, unappliedText } = model;
-  const isLeader = shape === "leader";
+  const { shape, nonVoter, lag, lossText, note, isInSync, writeWait, queueDepth, waitsForDeadLeader } = model;
+  const [isLeader, isDead, tally] = [shape === "leader", shape === "dead", buildTally(model, sizes)];
   // No lag says "up to date", which only a running follower of a live leader can claim.
-  const hasLag = lag !== undefined && (lag.duration > 0 || (shape === "follower" && !model.waitsForDeadLeader));
-  const lagSpan = hasLag ? buildLagSpan(lag, sizes) : { text: unappliedText };
-  const lostSpan = buildLostSpan(shape === "dead" || lossText.endsWith("lost") ? 0 : uiState.lostCount, sizes);
+  const hasLag = lag !== undefined && (lag.duration > 0 || (shape === "follower" && !waitsForDeadLeader));
+  const leaderText = writeWait === "" ? plural(model.vectorCount, "vector") : `writes wait ${writeWait}`;
+  const lacksNoteRow = sizes.scope === "all" && sizes.rows.note === 0;
+  const queue = {
+    depth: queueDepth,
+    isBlocked: waitsForDeadLeader,
+    meaning: "the entries that this replica has yet to confirm",
+  };
   return {
     ...model,
     look: shape,
     role: describeRole(model, sizes),
+    isRoleObvious: tally !== undefined || (nonVoter === undefined && !isLeader && (!isDead || lag?.isLong === true)),
+    tally,
+    // A replica that still has the lost writes counts them in a note.
+    lostCount: isDead || (lossText !== "" && !model.isLossPending) ? 0 : uiState.lostCount,
     timer: describeTimer(model, sizes.scope !== "all"),
     notes: [
       { text: lossText, className: model.isLossPending ? "warning bold" : "lost bold" },
       { text: uiState.hadLostWrites ? `only ${model.name} had them` : "", className: "lost" },
-      { text: isInSync === false && nonVoter === undefined ? "not in sync" : "", className: "warning" },
-      { text: shape === "dead" && nonVoter?.isRemoved === false ? nonVoter.label : "" },
-      { text: sizes.scope === "all" && sizes.rows.note === 0 && !nonVoter && note.startsWith("snapshot") ? note : "" },
+      { text: isInSync === false && !nonVoter && !isDead ? "not in sync" : "", className: "warning" },
+      { text: isDead && nonVoter?.isRemoved === false ? nonVoter.label : "" },
+      { text: lacksNoteRow && !note.isRoutine && !nonVoter ? note.phrases.join(", ") : "" },
     ],
-    details: note.split(" · ").map((text) => ({ text, className: "faint" })),
+    details: note.phrases.map((text) => ({ text, className: "faint" })),
     footer: [
-      ...listVoteSpans(model, sizes),
-      ...(lag?.isLong ? [lagSpan, lostSpan] : [lostSpan, lagSpan]),
-      ...(isLeader && (!hasLag || model.voterTallies.length > 0) ? listLeaderSpans(model, sizes) : []),
+      { text: hasLag ? "" : model.unappliedText },
+      { text: isLeader && !hasLag && tally === undefined ? leaderText : "", className: "muted" },
       { text: nonVoter?.received ?? "", className: "muted" },
       { text: isInSync && shape === "follower" ? "in sync" : "", className: "muted" },
     ],
     lag: hasLag ? lag : undefined,
-    queue:
-      isLeader && model.queueDepth === 0 ? undefined : { depth: model.queueDepth, isBlocked: model.waitsForDeadLeader },
+    queue: isLeader && queueDepth === 0 ? undefined : queue,
   };
 }
 

@@ -3,12 +3,11 @@
  * rows that `stageSizes.ts` allots, and a footer. The queue is at its right edge.
  */
 
-import { formatCount, plural } from "../../../../base/formatText.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ReplicaLayout } from "../../../layout/stage/clientSlots.ts";
 import type { StageSizes } from "../../../layout/stage/stageSizes.ts";
 import type { createBacklogFigures } from "./backlogFigures.ts";
-import type { LagView, QueueView } from "./backlogText.ts";
+import { arrangeWords, type BoxContent } from "./boxContent.ts";
 import {
   appendHtml,
   appendSvg,
@@ -20,31 +19,7 @@ import {
   writeStyle,
   writeText,
 } from "./domUpdates.ts";
-import { FAULT_ICONS, type MachineFault } from "./machineFaults.ts";
-import type { NonVoterStatus } from "./membershipIndicators.ts";
-import { createTextLine, type TextSpan } from "./textLine.ts";
-
-/** Each list of spans has its most important words first, because words that do not fit are dropped. */
-export interface BoxContent {
-  readonly name: string;
-  readonly look: "leader" | "follower" | "candidate" | "dead" | "peer" | "standIn";
-  readonly hue: number | "settled";
-  readonly role: string;
-  /** Undefined in a leaderless cluster. */
-  readonly term: number | undefined;
-  /** The share of the strip below the header that is filled, and whether an election is near. */
-  readonly timer: { readonly share: number; readonly isUrgent: boolean } | undefined;
-  /** Problems, which lie over the vectors. */
-  readonly notes: readonly TextSpan[];
-  /** The line that protocol marks add above the footer. */
-  readonly details: readonly TextSpan[];
-  readonly footer: readonly TextSpan[];
-  readonly lag: LagView | undefined;
-  readonly queue: QueueView | undefined;
-  readonly faults: readonly MachineFault[];
-  readonly nonVoter: NonVoterStatus | undefined;
-  readonly accessibleName: string;
-}
+import { createTextLine } from "./textLine.ts";
 
 /** Selection, focus and time, which influence how a replica is drawn. */
 export interface ReplicaUiState {
@@ -69,22 +44,8 @@ export interface ReplicaUiState {
 const ARIA_LABEL_INTERVAL_MS = 250;
 /** Numbers that changed in every frame would be unreadable, and would dominate the cost of drawing. */
 const TEXT_UPDATE_INTERVAL_MS = 90;
-/** Notes need this much height, or they would hide all the vectors. Without vectors, they need half of it. */
-const MIN_NOTES_HEIGHT = 32;
-/** From this term on, a narrow header has space only for the number. */
-const LONG_TERM = 100;
-
 const VECTOR_TOOLTIP =
   "Each point is an item's vector. An amber dot is stale, an amber ring missing, a diamond at risk and a red cross lost.";
-
-export function buildLostSpan(lostCount: number, { name }: StageSizes): TextSpan {
-  const text = name === "large" ? `${plural(lostCount, "write")} lost` : `${formatCount(lostCount)} lost`;
-  return { text: lostCount === 0 ? "" : text, className: "lost bold" };
-}
-
-function listFaultSpans(faults: readonly MachineFault[]): readonly TextSpan[] {
-  return faults.map(({ label }) => ({ text: label, className: "stage-fault" }));
-}
 
 export type ReplicaBox = ReturnType<typeof createReplicaBox>;
 
@@ -131,7 +92,7 @@ export function createReplicaBox(parent: Element, replicaId: ReplicaId, createBa
     writeBox(header, { height: headerHeight });
     writeBox(strip, { y: headerHeight });
     writeBox(canvas, { ...area, height: rows.vectors });
-    writeBox(cross, footerHeight === 0 ? {} : { ...area, height: area.height - rows.log - rows.note - rows.copy });
+    writeBox(cross, footerHeight === 0 ? {} : { ...area, height: next.freeHeight });
     writeBox(body, area);
     writeBox(footer, { ...area, y: height - footerHeight - 1, height: footerHeight - 3 });
     writeBox(log, { width: area.width, height: rows.log });
@@ -144,28 +105,15 @@ export function createReplicaBox(parent: Element, replicaId: ReplicaId, createBa
     backlog?.pile.resize(next);
   };
 
-  const drawWords = (view: BoxContent, { isTerse, body: area, rows }: StageSizes): void => {
-    const [fault] = view.faults;
-    const faultIcon =
-      fault &&
-      ({ kind: "fault", width: 16, height: 16, filled: "", hollow: FAULT_ICONS[fault.kind], isCentred: true } as const);
-    const notesHeight = area.height - rows.copy - rows.log - rows.index - rows.note;
-    const hasNotes = notesHeight >= (rows.vectors > 0 ? MIN_NOTES_HEIGHT : MIN_NOTES_HEIGHT / 2);
-    // A narrow header with a term leaves the role to the footer, unless the box's shape or its votes already show it.
-    const hasHeaderRole = !isTerse || view.term === undefined;
-    const isObvious =
-      view.role === "follower" || view.look === "candidate" || (view.role === "down" && view.lag?.isLong);
+  const drawWords = (view: BoxContent, boxSizes: StageSizes): void => {
+    const words = arrangeWords(view, boxSizes);
     writeText(name, view.name);
-    role.setText([{ text: hasHeaderRole ? view.role : "" }, { text: "", icons: faultIcon }]);
-    writeText(term, view.term === undefined ? "" : `${isTerse && view.term >= LONG_TERM ? "" : "term "}${view.term}`);
-    notes.setText([...view.notes, ...listFaultSpans(view.faults)]);
-    writeAttribute(notes.element, "data-folded", hasNotes ? undefined : "");
-    details.setText(rows.note > 0 ? view.details : []);
-    footerLine.setText([
-      { text: hasHeaderRole || isObvious ? "" : view.role },
-      ...(hasNotes ? [] : view.notes),
-      ...view.footer,
-    ]);
+    role.setText(words.header);
+    writeText(term, words.term);
+    notes.setText(words.notes);
+    writeAttribute(notes.element, "data-folded", words.hasNotes ? undefined : "");
+    details.setText(boxSizes.rows.note > 0 ? view.details : []);
+    footerLine.setText(words.footer);
     backlog?.drawLag(view.lag);
     backlog?.pile.draw(view.queue);
   };

@@ -20,7 +20,7 @@ type PrepareBox = (replica: ReplicaFrame, slots: ReplicaBox["slots"]) => Replica
 const idOf = ({ replicaId }: ReplicaLayout): ReplicaId => replicaId;
 
 export class ReplicaFigures {
-  readonly #followers: KeyedJoin<ReplicaLayout, ReturnType<typeof createRaftReplicaFigure>>;
+  readonly #raftReplicas: KeyedJoin<ReplicaLayout, ReturnType<typeof createRaftReplicaFigure>>;
   readonly #peers: KeyedJoin<ReplicaLayout, ReturnType<typeof createLeaderlessFigure>>;
   readonly #lazy: LazyStageFeatures | undefined;
   #layout: StageLayout | undefined;
@@ -31,7 +31,7 @@ export class ReplicaFigures {
     this.#lazy = lazy;
     const createBox = ({ replicaId }: ReplicaLayout): ReplicaBox =>
       createReplicaBox(parent, replicaId, lazy?.createBacklogFigures);
-    this.#followers = createKeyedJoin(parent, idOf, (replica) => createRaftReplicaFigure(createBox(replica)));
+    this.#raftReplicas = createKeyedJoin(parent, idOf, (replica) => createRaftReplicaFigure(createBox(replica)));
     this.#peers = createKeyedJoin(parent, idOf, (replica) => this.#leaderless.createFigure(createBox(replica)));
   }
 
@@ -50,11 +50,11 @@ export class ReplicaFigures {
         box.applyLayout(replica, layout.sizes);
         if (layout.sizes.rows.vectors > 0) this.#fields.push({ replicaId: replica.replicaId, canvas: box.canvas });
       };
-      this.#followers.update(hasPeers ? [] : layout.replicas).each(placeBox);
+      this.#raftReplicas.update(hasPeers ? [] : layout.replicas).each(placeBox);
       this.#peers.update(hasPeers ? layout.replicas : []).each(placeBox);
     }
     if (hasPeers) this.#drawPeers(frame, layout, prepareBox);
-    else this.#drawFollowers(frame, layout, prepareBox);
+    else this.#drawRaftReplicas(frame, layout, prepareBox);
   }
 
   get #leaderless(): LazyStageFeatures["leaderless"] {
@@ -73,11 +73,11 @@ export class ReplicaFigures {
     });
   }
 
-  #drawFollowers(frame: Frame, layout: StageLayout, prepareBox: PrepareBox): void {
+  #drawRaftReplicas(frame: Frame, layout: StageLayout, prepareBox: PrepareBox): void {
     const cluster = buildClusterContext(frame, this.#lazy?.describeWriteWait(frame, layout));
     const { stripIndices: indices, replicas, virtualNow } = frame;
     const terms = indices.map((_, index) => Math.max(...replicas.map(({ logCells }) => logCells[index]?.term ?? 0)));
-    this.#followers.each((figure, { replicaId }) => {
+    this.#raftReplicas.each((figure, { replicaId }) => {
       const replica = replicas.find((candidate) => candidate.replicaId === replicaId);
       if (replica === undefined) return;
       const { logCells: cells, lastLogIndex, doomedCount, status } = replica;

@@ -33,8 +33,8 @@ export interface ReplicaViewModel {
   readonly roleText: string;
   /** The share of the replica's election timeout that is left, from 0 to 1; undefined when there is no countdown. */
   readonly countdown: number | undefined;
-  /** What protocol marks add. Its parts are joined by " · ". */
-  readonly note: string;
+  /** What protocol marks add. A routine note says nothing that the rest of a small box lacks. */
+  readonly note: { readonly phrases: readonly string[]; readonly isRoutine?: true };
   readonly vectorCount: number;
   /** Undefined without a controller. */
   readonly isInSync: boolean | undefined;
@@ -216,22 +216,24 @@ export function electionTimeoutRemaining({ status }: Pick<ReplicaFrame, "status"
   return timeout <= 0 ? 0 : Math.max(0, Math.min(1, (status.electionDeadline - virtualNow) / timeout));
 }
 
-function noteOf(
-  { replicaId, alive, status, doomedCount, lastLogIndex }: ReplicaFrame,
-  cluster: ClusterContext,
-): string {
-  if (doomedCount > 0) return `${plural(doomedCount, "write")} to roll back`;
-  if (!alive) return `log on disk ends at ${formatCount(lastLogIndex)}`;
+function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaViewModel["note"] {
+  const { replicaId, alive, status, doomedCount, lastLogIndex } = replica;
+  if (doomedCount > 0) return { phrases: [`${plural(doomedCount, "write")} to roll back`], isRoutine: true };
+  if (!alive) return { phrases: [`log on disk ends at ${formatCount(lastLogIndex)}`], isRoutine: true };
   const snapshot = cluster.progress.find(
     (peer) => peer.replicaId === replicaId && peer.state === "snapshot" && peer.snapshotTotal > 0,
   );
-  if (snapshot) return `snapshot · ${formatCount(snapshot.snapshotSent)} of ${formatCount(snapshot.snapshotTotal)}`;
-  if (status.takeover) return "taking over · no writes yet";
-  if (status.dropped) return `not waiting for ${formatNames(status.dropped)}`;
-  if (status.commitIndex < 0) return "waiting for a snapshot";
+  if (snapshot)
+    return { phrases: ["snapshot", `${formatCount(snapshot.snapshotSent)} of ${formatCount(snapshot.snapshotTotal)}`] };
+  if (status.takeover) return { phrases: ["taking over", "no writes yet"] };
+  if (status.dropped) return { phrases: [`not waiting for ${formatNames(status.dropped)}`] };
+  if (status.commitIndex < 0) return { phrases: ["waiting for a snapshot"] };
   const vote = status.role === "follower" && status.leaderId === undefined ? status.votedFor : undefined;
-  if (vote !== undefined && !cluster.frame.controller) return `voted for ${displayName(vote)}`;
-  return `commit ${formatCount(status.commitIndex)} · ${plural(status.vectorCount, "vector")}`;
+  if (vote !== undefined && !cluster.frame.controller) return { phrases: [`voted for ${displayName(vote)}`] };
+  return {
+    phrases: [`commit ${formatCount(status.commitIndex)}`, plural(status.vectorCount, "vector")],
+    isRoutine: true,
+  };
 }
 
 function accessibleName(

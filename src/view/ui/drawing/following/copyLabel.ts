@@ -1,7 +1,7 @@
 /** The label in a replica's box that shows its version of the followed item. */
 import type { ItemVersion, ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
-import { SMALL_TEXT_SIZE, type StageSizes } from "../../../layout/stage/stageSizes.ts";
+import { isRoomyBox, SMALL_TEXT_SIZE, type StageSizes } from "../../../layout/stage/stageSizes.ts";
 import { listCopyNotes, listShownVersions, MAX_DRAWN_SIBLINGS } from "../../../narration/following/copyText.ts";
 import { formatVersion } from "../../../narration/following/versionText.ts";
 import { appendHtml, appendSvg, writeStyle } from "../figures/domUpdates.ts";
@@ -37,9 +37,11 @@ const MIN_LABEL_HEIGHT = 38;
 const TEXT_SIZES: Partial<Record<StageSizes["name"], number>> = { large: 20, medium: 17, small: 15 };
 
 /** Long values first lose their icons, and then shrink. Returns false if the text ends up too small. */
-function fitContent(content: HTMLElement, { body, rows, name, width: boxWidth }: StageSizes): boolean {
-  const width = name === "mini" || name === "micro" ? boxWidth - body.x - 2 : body.width;
-  const height = Math.max(MIN_LABEL_HEIGHT, body.height - rows.log - rows.index - rows.note);
+function fitContent(content: HTMLElement, sizes: StageSizes): boolean {
+  const { body, rows, name, freeHeight } = sizes;
+  // In a small box, the label may cover the pile.
+  const width = isRoomyBox(sizes) ? body.width : sizes.width - body.x - 2;
+  const height = Math.max(MIN_LABEL_HEIGHT, freeHeight + rows.copy);
   const textSize = TEXT_SIZES[name] ?? SMALL_TEXT_SIZE;
   writeStyle(content, "font-size", `${textSize}px`);
   // WebKit keeps the content within its maximum width, and lets the versions overflow it.

@@ -90,8 +90,9 @@ export class PointFeed {
     if (moment.contents === this.#requestedContents) return;
     this.#isBusy = true;
     this.#requestedContents = moment.contents;
-    // The frame reports a failed run. After any other failure, the next change asks again.
-    await this.#request(moment).catch(() => undefined);
+    await this.#request(moment).catch((error: unknown) => {
+      if (!this.#signal.aborted) reportError(error);
+    });
     const pauseMs = Math.max(MIN_PAUSE_MS, PAUSE_PER_ITEM_MS * (this.points?.itemCount ?? 0));
     setTimeout(() => {
       this.#isBusy = false;
@@ -104,7 +105,8 @@ export class PointFeed {
     const { workload } = frame.config;
     const previous = this.#latest?.moment;
     if (previous?.frame.runId !== frame.runId) this.#model = new MapModel(workload.dataset === "colours");
-    const points = await this.#query({ cursor: this.#model.cursor, hidesLosses });
+    // A query fails if its run has failed or been replaced. The frames report both, and the next change asks again.
+    const points = await this.#query({ cursor: this.#model.cursor, hidesLosses }).catch(() => undefined);
     if (points === undefined || this.#signal.aborted) return;
     this.#model.updateItems(points);
     this.#latest = { points, moment };

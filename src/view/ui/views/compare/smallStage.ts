@@ -20,7 +20,7 @@ const NO_SELECTION: StageUiState = {
   scope: "plain",
   focusStops: { replica: 0, link: "", client: 0 },
   linksToSever: new Set(),
-  readsLogs: false,
+  showsLogTerms: false,
 };
 
 /** Size in CSS pixels of a stage whose element has no size, as in tests. */

@@ -116,6 +116,11 @@ function drawPeer(
 
 const readFooter = (parts: ReplicaParts, options?: BoxOptions) => readPart(drawBox(parts, options), "footer");
 
+it("names the log in a box with space for the word", () => {
+  const readName = (size: BoxSize["name"]) => inside(drawBox({}, { size }), ".stage-log-name").textContent;
+  expect([readName("medium"), readName("small")]).toEqual(["log", ""]);
+});
+
 describe("the pile and the bar", () => {
   /** The drawn height of the pile, as a share of the space below its count. */
   function measurePile(queueDepth: number, size: BoxSize["name"], extraPixels = 0): number {
@@ -133,8 +138,8 @@ describe("the pile and the bar", () => {
     const depths = fc.oneof(pairsOf(30), pairsOf(1_500));
     const property = fc.property(depths, anySize, anySize, ([short = 0, long = 0], size, otherSize) => {
       expect(measurePile(long, size)).toBeGreaterThanOrEqual(measurePile(short, size));
-      // The padding of a single slab takes up to a pixel.
-      expect(measurePile(long, otherSize, 1)).toBeGreaterThanOrEqual(measurePile(short, size));
+      // Paths are rounded to a tenth of a pixel.
+      expect(measurePile(long, otherSize, 0.2)).toBeGreaterThanOrEqual(measurePile(short, size));
     });
     await fc.assert(property, { seed: 161, numRuns: 60 });
   });
@@ -284,7 +289,7 @@ describe("the footer", () => {
     const model = { roleText: "old leader", voterTallies: [{ responding, needed: 3, voters: 5 }] };
     const box = drawBox({ lag: seconds(3), queueDepth: 11, status: { role: "leader" } }, { model });
     expect(readPart(box, "header")).toContain(role);
-    expect(readPart(box, "footer")).toEqual(["lag 3 s", "needs 3"]);
+    expect([readPart(box, "footer"), readPart(box, "note-list")]).toEqual([["lag 3 s"], ["needs 3"]]);
     const silentVoters = inside(box, ".stage-voters .hollow");
     expect([isShown(silentVoters), countShapes(silentVoters)]).toEqual([true, 5 - responding]);
   });

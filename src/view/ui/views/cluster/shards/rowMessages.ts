@@ -101,7 +101,7 @@ export class RowMessageRenderer {
     const isTooFast = isPlaying && traffic.isTooFast;
     const messageArea: MessageArea = {
       size: row.size,
-      hasEdgeClients: false,
+      hasClientColumns: false,
       links: [],
       partitionBoundary: undefined,
       sizes: {

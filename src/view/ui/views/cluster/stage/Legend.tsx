@@ -180,7 +180,23 @@ interface LegendProps {
   readonly isTooFast: () => boolean;
   readonly listItemMarks: () => readonly MarkLegendEntry[];
   readonly isDetailed?: boolean;
+  /** False if the boxes have no space for their logs. */
+  readonly hasLogs: boolean;
 }
+
+const LOG_MARKS: readonly LegendMark[] = [
+  "committed",
+  "appended",
+  "olderTerm",
+  "covered",
+  "lacking",
+  "commit",
+  "applied",
+  "atRisk",
+  "doomed",
+  "members",
+  "folded",
+];
 
 type FullContent = LegendContent & { readonly itemMarks: readonly MarkLegendEntry[] };
 
@@ -189,7 +205,7 @@ function countEntries({ itemMarks, shapes, marks }: FullContent): number {
 }
 
 /** The entries for the current frame. */
-function useLegendContent({ isTooFast, listItemMarks, isDetailed = true }: LegendProps): FullContent {
+function useLegendContent({ isTooFast, listItemMarks, isDetailed = true, hasLogs }: LegendProps): FullContent {
   const { frames } = useServices();
   const [content, setContent] = useState<FullContent>({
     itemMarks: [],
@@ -209,10 +225,12 @@ function useLegendContent({ isTooFast, listItemMarks, isDetailed = true }: Legen
       recordVisibleShapes(frame, recentShapes);
       if (frame.isPlaying && now - checkedAt < UPDATE_INTERVAL_MS) return;
       checkedAt = now;
-      const next = { ...buildLegendContent(frame, recentShapes, isTooFast(), isDetailed), itemMarks: listItemMarks() };
+      const all = buildLegendContent(frame, recentShapes, isTooFast(), isDetailed);
+      const marks = all.marks.filter((mark) => hasLogs || !LOG_MARKS.includes(mark));
+      const next = { ...all, marks, itemMarks: listItemMarks() };
       setContent((previous) => keepIfEqual(previous, next));
     });
-  }, [frames, isTooFast, listItemMarks, isDetailed]);
+  }, [frames, isTooFast, listItemMarks, isDetailed, hasLogs]);
   return content;
 }
 

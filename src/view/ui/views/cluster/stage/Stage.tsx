@@ -72,7 +72,8 @@ export function Stage() {
     target?.element.setAttribute("aria-expanded", String(isOpen));
     return () => target?.element.setAttribute("aria-expanded", "false");
   }, [target, isOpen]);
-  const { refs, layout, legendProps } = useStageFigure(openMenu);
+  const { refs, layout, legendSources } = useStageFigure(openMenu);
+  const legendProps = { ...legendSources, hasLogs: layout?.sizes.rows.log !== 0 };
   return (
     <>
       <section className="stage" aria-label="Stage" ref={refs.viewport}>

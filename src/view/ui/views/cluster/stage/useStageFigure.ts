@@ -13,7 +13,7 @@ import { withUndrawnClients } from "../../../../layout/faults/partitionFromLine.
 import { type StageLayout, undirectedLinkKey } from "../../../../layout/stage/stageLayout.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
 import { identifyMessage, selectInspected } from "../../../../store/inspection/inspectorPanel.ts";
-import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { canAdvanceScene, hasOpenQuestion, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { hidesVerdict } from "../../../../store/lessons/lessonText.ts";
 import { selectWithheld } from "../../../../store/search/indexState.ts";
 import type { Selection } from "../../../../store/selection/selectionState.ts";
@@ -82,7 +82,7 @@ export function useStageFigure(onOpen: (target: FigureTarget) => void) {
   useEffect(() => controllerRef.current?.showPreset(preset));
   const isTooFast = useCallback(() => controllerRef.current?.figure.isTooFast ?? false, []);
   const listItemMarks = useCallback(() => controllerRef.current?.vectors?.listLegendEntries() ?? [], []);
-  return { refs: { viewport, container, surface, canvas }, layout, legendProps: { isTooFast, listItemMarks } };
+  return { refs: { viewport, container, surface, canvas }, layout, legendSources: { isTooFast, listItemMarks } };
 }
 
 class StageController {
@@ -288,13 +288,15 @@ class StageController {
       drag: this.#pullIn?.(frame),
       scope: showsProtocolMarks ? "all" : state.isPresenting ? "presented" : "plain",
       following: feature,
-      readsLogs: !showsProtocolMarks && progress === undefined && story?.showsLogTerms === true,
+      showsLogTerms: !showsProtocolMarks && progress === undefined && story?.showsLogTerms === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       plannedGroups: state.plannedGroups,
       isAboutLogs: isLessonAboutLogs(state),
       vectors: this.vectors,
-      hidesLosses: !isRevealed,
-      lostCount: Math.max(0, countLossFigures(frame).lost - selectLossFigures(state).omittedLate),
+      // Writes that only stopped replicas have are marked from the start, which would answer a later question too.
+      hidesLosses:
+        !isRevealed || (progress?.step === "said" && hasOpenQuestion(state) && Boolean(frame.stranded?.count)),
+      lostCount: Math.max(0, countLossFigures(frame).lost - (frame.preview ? 0 : selectLossFigures(state).omittedLate)),
       lossHolder: story?.lossHolder,
     };
   }

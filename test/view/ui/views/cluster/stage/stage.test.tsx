@@ -560,14 +560,15 @@ describe("a machine fault", () => {
 });
 
 describe("a candidate that lags", () => {
-  it("has its votes beside the lag", async () => {
+  it("has its votes above the lag", async () => {
     const candidate = aReplica(r2, {
       lag: millis(1_200),
       lastLogIndex: logIndex(1),
       status: { role: "candidate", currentTerm: term(2), leaderId: undefined, votedFor: r2, votes: [r2] },
     });
     await renderStage({ frame: aFrame({ replicas: [aReplica(r1), candidate, aReplica(r3)] }) });
-    expect(readPart(figure(/^replica r2, candidate/), "footer")).toEqual(["1 of 2", "votes", "lag 1.2 s"]);
+    const box = figure(/^replica r2, candidate/);
+    expect([readPart(box, "note-list"), readPart(box, "footer")]).toEqual([["1 of 2"], ["lag 1.2 s"]]);
   });
 });
 
@@ -604,7 +605,6 @@ describe("a presented stage", () => {
     );
     await emit();
     expect(figure(/^replica r1/).querySelectorAll('[data-state="appended"]')).toHaveLength(2);
-    expect(figure(/^replica r1/).querySelector(".stage-log-name")?.textContent).toBe("log");
     const entries = () => [...screen.getByRole("list", { name: "Legend" }).children].map((item) => item.textContent);
     expect(entries().slice(0, 3)).toEqual(["candidate", "committed", "uncommitted"]);
     expect(entries()).not.toContain("commit index");
