@@ -159,7 +159,7 @@ export async function readReplicaLabel(figure: Locator): Promise<ReplicaLabel> {
 
 /** A number in a replica's box: "commit", say. */
 export async function readBoxValue(figure: Locator, what: "commit" | "vectors"): Promise<number> {
-  const text = (await figure.textContent()) ?? "";
+  const text = await figure.innerText();
   const match = what === "commit" ? /commit ([\d,]+)/.exec(text) : /([\d,]+) vectors/.exec(text);
   return match === null ? Number.NaN : Number(match[1]?.replace(",", ""));
 }

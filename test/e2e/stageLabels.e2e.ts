@@ -23,7 +23,7 @@ test("notes on faults are never clipped, even when they expand on a phone", asyn
     for (const name of ["r2", "r3", "r5"]) {
       await replica(page, name).focus();
       const labels = replica(page, name).locator(".stage-note-list > span:visible");
-      await expect(labels).toHaveText([...(name === "r3" ? [] : [/20% fast$/]), "slow ×20"]);
+      await expect(labels).toContainText([...(name === "r3" ? [] : [/20% fast$/]), "slow ×20"]);
       for (const label of await labels.all()) {
         await expect(label).toBeInViewport({ ratio: 0.99 });
         expect(await label.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);

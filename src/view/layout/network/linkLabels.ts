@@ -1,5 +1,6 @@
 /** Decides which links show their latency, and positions the labels of all links. */
 
+import { sort } from "d3";
 import { type Address, isClient } from "../../../base/ids.ts";
 import { addTime, type Micros, ZERO } from "../../../base/units.ts";
 import {
@@ -64,7 +65,7 @@ function listDistantEnds({ from, to }: DrawnLink, { distantReplicas = [], client
 }
 
 /**
- * The shortest link between two regions shows their round trip, and the shortest links of a distant replica show its
+ * The shortest link with space between two regions shows their round trip, and the shortest links of a distant replica show its
  * latency. The returned obstacles include these labels, which keep off `avoidedBoxes` if they can. All other labels appear only with a fault or a high rate.
  */
 export function labelLinks(
@@ -74,11 +75,14 @@ export function labelLinks(
   avoidedBoxes: readonly Box[],
 ): { readonly links: readonly LinkLayout[]; readonly obstacles: Obstacles } {
   const regionOf = (end: Address) => members.regions?.findIndex(({ replicas }) => replicas.some((id) => id === end));
+  const hasRegions = Boolean(members.regionRoundTrips?.length);
   let obstacles = figureObstacles;
   const labelledSubjects: unknown[] = [];
   const countLabels = (subject: unknown): number => labelledSubjects.filter((other) => other === subject).length;
   const distances = new Map<DrawnLink, Partial<LinkLayout>>();
-  for (const link of drawnLinks.toSorted((a, b) => linkPathLength(a.path) - linkPathLength(b.path))) {
+  const clearSpace = addObstacles(obstacles, avoidedBoxes);
+  const isCramped = (link: DrawnLink): boolean => hasRegions && placeLinkLabel(link.path, clearSpace, []) === undefined;
+  for (const link of sort(drawnLinks, isCramped, ({ path }) => linkPathLength(path))) {
     const regions = [regionOf(link.from), regionOf(link.to)];
     const trip = members.regionRoundTrips?.find(({ between }) => between.every((region) => regions.includes(region)));
     const distantEnds = listDistantEnds(link, members);

@@ -17,7 +17,6 @@ import {
   CLIENT_COLUMN_WIDTH,
   type ClientLayout,
   CROWD_THRESHOLD,
-  LABELLED_LINK_LENGTH,
   MIN_FIGURE_GAP,
   measureClientLink,
   measureClientRow,
@@ -35,6 +34,7 @@ import {
   type BoxSize,
   computeStageSizes,
   DOT_BOX,
+  isRoomyBox,
   PLAIN_BOX,
   SMALL_CLUSTER_SIZE,
   type StageSize,
@@ -78,6 +78,8 @@ const CLIENT_EDGES = [
 
 /** The outward shift for each step of distance, in radii of a ring of three. The most visible one that fits is used. */
 const STRETCHES = [0.6, 0.4, 0.25, 0.12];
+/** Between three small boxes, this fits the label of a followed write, and leaves space for the item's versions. */
+const FOLLOWED_LINK_LENGTH = 60;
 const FURTHEST_STEP = 3;
 const MAX_STRETCH_PLANS = 4;
 /** The largest ring of three. On a larger stage, its links would be long without showing more. */
@@ -150,11 +152,10 @@ function listRingAreas(size: StageSize, members: StageMembers, sizes: StageSizes
 }
 
 /** The shortest link that the cluster may have. Beside a distant replica, the links between the others are shorter. */
-function measureLink({ linkLength, isFollowing, footerHeight }: StageSizes, { gaps, radii }: RingShape): number {
+function measureLink(sizes: StageSizes, { gaps, radii }: RingShape): number {
   const share = gaps.length <= 3 ? 1 : gaps.length <= SMALL_CLUSTER_SIZE ? 0.7 : 0.35;
-  const length =
-    isFollowing && footerHeight > 0 && share === 1 ? Math.max(linkLength, LABELLED_LINK_LENGTH) : linkLength;
-  return length * (radii.length > 0 ? Math.min(share, 0.5) : share);
+  const isLabelled = sizes.isFollowing && sizes.footerHeight > 0 && !isRoomyBox(sizes) && share === 1;
+  return (isLabelled ? FOLLOWED_LINK_LENGTH : sizes.linkLength) * (radii.length > 0 ? Math.min(share, 0.5) : share);
 }
 
 function placeReplicas(members: StageMembers, shape: RingShape, area: Box, sizes: StageSizes): ReplicaLayout[] {

@@ -60,7 +60,7 @@ const SLOTS = [
 ] as const;
 
 /** The length of a link that fits a message's label and its arrow. */
-export const LABELLED_LINK_LENGTH = 70;
+const LABELLED_LINK_LENGTH = 70;
 
 /** A slot with space for a caption has space for the label of a followed write too. */
 export function measureClientLink({ linkLength, clientSlotSize }: StageSizes): number {

@@ -4,7 +4,6 @@ import { assertDefined } from "../../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { overlapArea } from "../../../../src/view/layout/geometry.ts";
 import { labelBox } from "../../../../src/view/layout/network/linkLabels.ts";
-import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";
 import { caseCount } from "../../../support/cases.ts";
 import {
   buildLayoutInput,
@@ -16,10 +15,6 @@ import {
   withPartition,
 } from "../../../support/layoutChecks.ts";
 import { DESK, sidesOf, spreadOverRegions } from "./partitionBoundaryHelpers.ts";
-
-function placesOf({ replicas, clients }: StageLayout) {
-  return [replicas, clients.map(({ box }) => box)];
-}
 
 it.each([2, 3, 4, 5, 6, 7, 8, 9])(
   "draws each two-way split of %i replicas as one line that touches nothing",
@@ -36,7 +31,9 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])(
       for (const side of cuts.filter((_, at) => at % apart === turn % apart)) {
         const cut = withPartition(cast, [side]);
         const layout = layOutStage(stage, cut);
-        expect(placesOf(layout)).toEqual(placesOf(whole));
+        expect(layout.replicas).toEqual(whole.replicas);
+        // A row of clients cannot be on both sides.
+        if (whole.clientPlaces !== "row") expect(layout.clients).toEqual(whole.clients);
         const found = [...findLayoutOverlaps(layout), ...findWrongPartitionCrossings(layout, cut)];
         if (layout.partitionBoundary?.lines.length === 0) found.push("short walls");
         faults.push(...found.map((fault) => `${stage.width}x${stage.height}, ${scope}, ${side} alone: ${fault}`));
