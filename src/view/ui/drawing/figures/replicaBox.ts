@@ -90,7 +90,7 @@ export function createReplicaBox(parent: Element, replicaId: ReplicaId, createBa
       "data-follows": next.isFollowing ? "" : undefined,
     });
     writeBox(header, { height: headerHeight });
-    writeBox(strip, { y: headerHeight });
+    writeBox(strip, { x: area.x, y: headerHeight, width: area.width });
     writeBox(canvas, { ...area, height: rows.vectors });
     writeBox(cross, footerHeight === 0 ? {} : { ...area, height: next.freeHeight });
     writeBox(body, area);

@@ -221,7 +221,7 @@ describe("the footer", () => {
   it("says that there is no lag only on a running follower of a live leader", () => {
     expect(readFooter({})).toEqual(["lag 0 ms"]);
     expect(readFooter({ alive: false })).toEqual([]);
-    expect(readFooter({}, NO_LEADER)).toEqual([]);
+    expect(readFooter({}, NO_LEADER)).toEqual(["no leader"]);
     expect(readFooter({ status: leading([r2]) })).toEqual([expect.stringMatching(/^\d+ vectors$/)]);
     expect(readFooter({ membership: "learner" })).toEqual([]);
   });
