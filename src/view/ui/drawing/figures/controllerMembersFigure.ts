@@ -38,10 +38,12 @@ export function createMemberRow(parent: Element) {
   return (group: ControllerGroupView | undefined, { width, rowCount }: ControllerBox, isSharded: boolean) => {
     const members = rowCount === 1 ? [] : (group?.members ?? []);
     const hasCaption = isColocated({ group }) && members.length * NAMED_MEMBER_WIDTH + CAPTION_WIDTH < width;
+    const hasNames = members.length * NAMED_MEMBER_WIDTH < width;
+    writeAttribute(parent, "data-unnamed", hasNames ? undefined : "");
     writeAttribute(parent, "data-caption", hasCaption ? "runs on" : undefined);
     entries.update(members.toSorted((a, b) => a.address - b.address)).each((entry, member) => {
       if (group !== undefined) entry.drawMark(roleOfMember(group, member));
-      writeText(entry.name, members.length * NAMED_MEMBER_WIDTH < width ? labelMember(member.address, isSharded) : "");
+      writeText(entry.name, hasNames ? labelMember(member.address, isSharded) : "");
     });
   };
 }
