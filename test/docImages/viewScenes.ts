@@ -8,7 +8,6 @@ import {
   dismiss,
   openPaused,
   partitionNetwork,
-  pause,
   replica,
   seekAndWait,
 } from "../e2e/appDriver.ts";
@@ -30,7 +29,6 @@ async function startExample(page: Page, title: string): Promise<void> {
   await openPaused(page, "./");
   await chooseFromMainMenu(page, "Run", `Example run: ${title}`);
   await dismiss(page, "It is an example run");
-  await pause(page);
 }
 
 async function chooseMode(page: Page, digit: string): Promise<void> {
@@ -84,7 +82,6 @@ export async function showLoad(page: Page): Promise<void> {
   await seekDiagram(page, 10);
   await page.getByRole("button", { name: "Kill r3" }).click();
   await expect(page.getByRole("button", { name: "Restart r3" })).toBeVisible();
-  await pause(page);
   await seekDiagram(page, 25);
   await expect(page.getByRole("heading", { name: /searches are failing/ })).toBeVisible();
 }
@@ -94,7 +91,6 @@ export async function showBackups(page: Page): Promise<void> {
   await seekDiagram(page, 32);
   await page.getByRole("button", { name: "Delete all tents" }).click();
   await expect(page.getByRole("slider", { name: "Restore point" })).toBeVisible();
-  await pause(page);
   await seekDiagram(page, 45);
 }
 
@@ -121,7 +117,6 @@ export async function showConflicts(page: Page): Promise<void> {
   await chooseView(page, "Conflict resolution");
   await page.getByRole("button", { name: "Create a write conflict" }).click();
   await dismiss(page, "The same shoe");
-  await pause(page);
   await seekAndWait(page, 15);
   await chooseView(page, "Conflict resolution");
   await expect(
