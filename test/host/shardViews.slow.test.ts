@@ -145,7 +145,7 @@ it("shows the selected shard in a preview", async () => {
   expect((await session.query("chronicle", span)).events).toEqual(own.events);
 });
 
-it("gives the stage the items of the selected shard, and those of a preview", async () => {
+it("gives the stage the items of the selected shard, and the items of a preview", async () => {
   const session = await play({}, 4);
   let cursor = INITIAL_HOLDINGS_CURSOR;
   const listNewIds = async () => {

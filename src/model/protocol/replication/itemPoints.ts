@@ -29,7 +29,7 @@ export interface ReplicaPoints {
   readonly applied: readonly number[];
 }
 
-/** Only items that have been drawn have a position, so positions differ from those of the map. */
+/** Only items that have been drawn have a position, so positions differ from the map's positions. */
 export interface ItemPoints extends KnownItems {
   readonly replicas: readonly ReplicaPoints[];
   /** The number of all items that the run has had. */

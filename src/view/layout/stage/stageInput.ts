@@ -55,7 +55,7 @@ export interface StageInput extends StageMembers {
   readonly unlinkedIds?: readonly ReplicaId[];
   /** Stand-ins have no clients. */
   readonly standInIds?: readonly ReplicaId[];
-  /** Replicas whose slot is empty, and those of them that a lesson has announced. */
+  /** Replicas whose slot is empty, and the ones among them that a lesson has announced. */
   readonly absentIds?: readonly ReplicaId[];
   readonly announcedIds?: readonly ReplicaId[];
   /** The replica being dragged, the pointer's position, and its signed offset from the nearest distance step. */

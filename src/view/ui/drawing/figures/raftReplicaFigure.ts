@@ -87,7 +87,10 @@ function buildRaftContent(model: ReplicaViewModel, sizes: StageSizes, uiState: R
     details: note.phrases.map((text) => ({ text, className: "faint" })),
     footer: [
       { text: hasLag ? "" : model.unappliedText },
-      { text: shape === "follower" && waitsForDeadLeader && !hasLag && !nonVoter ? "no leader" : "", className: "muted" },
+      {
+        text: shape === "follower" && waitsForDeadLeader && !hasLag && !nonVoter ? "no leader" : "",
+        className: "muted",
+      },
       { text: isLeader && !hasLag && tally === undefined ? leaderText : "", className: "muted" },
       { text: nonVoter?.received ?? "", className: "muted" },
       { text: isInSync && shape === "follower" ? "in sync" : "", className: "muted" },
